@@ -16,7 +16,7 @@ PKG     := github.com/etcdmember/kubectl-etcdmember
 # The repository on GitHub that publishes the build. Its owner publishes the images and the chart, whose names must be in lower case.
 REPOSITORY ?= $(or $(GITHUB_REPOSITORY),$(shell git remote get-url origin 2>/dev/null | sed -nE 's,(\.git)?/?$$,,; s,.*github\.com[:/],,p'),etcdmember/kubectl-etcdmember)
 RELEASE_REGISTRY := ghcr.io/$(shell echo '$(REPOSITORY)' | cut -d/ -f1 | tr A-Z a-z)
-OWNER_FLAGS := -X $(PKG)/internal/version/publisher.Repository=$(REPOSITORY)
+OWNER_FLAGS := -X $(PKG)/internal/version.Repository=$(REPOSITORY)
 LDFLAGS := -s -w $(OWNER_FLAGS) -X $(PKG)/internal/version.Version=$(VERSION) -X $(PKG)/internal/version.Commit=$(COMMIT) -X $(PKG)/internal/version.Date=$(DATE)
 
 # All builds have the same settings, so that they share the build cache. The lab's images need static binaries.

@@ -7,8 +7,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/installscope"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/limit"
 )
 
 const hookName = "etcdmember-check-uninstall"
@@ -24,7 +24,7 @@ func uninstallHook(deployment *unstructured.Unstructured) (string, error) {
 	pod["restartPolicy"] = "Never"
 	delete(pod, "topologySpreadConstraints")
 	c := pod["containers"].([]any)[0].(map[string]any)
-	c["args"] = []any{"--check-uninstall", limit.Flag + listedWord, placeholder}
+	c["args"] = []any{"--check-uninstall", installscope.Flag + listedWord, placeholder}
 	for _, field := range []string{"env", "ports", "livenessProbe", "readinessProbe"} {
 		delete(c, field)
 	}

@@ -8,8 +8,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/installscope"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/limit"
 )
 
 // These words stand for the listed namespaces and for the controller's namespace. Unlike template expressions, they stay intact inside the long
@@ -66,7 +66,7 @@ func variants(part manifests.Part, o manifests.Options) ([]variant, error) {
 }
 
 var (
-	listedArgument = regexp.MustCompile(`(?m)^ *- ` + limit.Flag + listedWord + `\n`)
+	listedArgument = regexp.MustCompile(`(?m)^ *- ` + installscope.Flag + listedWord + `\n`)
 	listedItems    = regexp.MustCompile(`\n *- ` + listedWord + `\n`)
 )
 
@@ -79,7 +79,7 @@ func expandLimit(doc string) string {
 	doc = listedArgument.ReplaceAllStringFunc(doc, func(line string) string { return onlyIf(isLimited, line) })
 	doc = listedItems.ReplaceAllLiteralString(doc, ` {{ splitList "," $limit | toJson }}`+"\n")
 	return strings.NewReplacer(
-		limit.Annotation+": "+listedWord, limit.Annotation+": {{ quote $limit }}", listedWord, "{{ $limit }}", namespaceWord, ownNamespace,
+		installscope.Annotation+": "+listedWord, installscope.Annotation+": {{ quote $limit }}", listedWord, "{{ $limit }}", namespaceWord, ownNamespace,
 	).Replace(doc)
 }
 

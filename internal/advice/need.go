@@ -141,3 +141,8 @@ func (s Steps) ChangeTemplate() bool {
 		return slices.ContainsFunc(step.Commands, func(c Command) bool { return c.Change().Template })
 	})
 }
+
+// AddsPods reports whether a command of the step scales a workload beyond a number of pods.
+func (s Step) AddsPods(replicas int) bool {
+	return slices.ContainsFunc(s.Commands, func(c Command) bool { return c.Change().Replicas != nil && *c.Change().Replicas > replicas })
+}

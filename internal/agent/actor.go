@@ -12,7 +12,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/verify"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -130,7 +129,7 @@ func (a *actor) whileRunning(ctx context.Context) {
 	case v1alpha1.MemberActionStepDown:
 		result = action.StepDown(ctx, a.etcd, asked, a.statusOf)
 	case v1alpha1.MemberActionVerify:
-		result = verify.Running(ctx, a.etcd, a.ownSpace())
+		result = compare.VerifyRunning(ctx, a.etcd, a.ownSpace())
 	default:
 		return // The other actions do not apply to a running etcd.
 	}

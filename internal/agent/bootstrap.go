@@ -12,6 +12,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/agent/etcdproc"
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
@@ -62,7 +63,9 @@ func (b *bootstrapper) usePermit(ctx context.Context, s *startupState, todo step
 			return err
 		}
 	}
-	if err := b.record.change(func(r *record) { r.Bootstrap = &bootstrapRecord{Permit: todo.permit, InitialCluster: todo.members} }); err != nil {
+	if err := b.record.change(func(r *volumerecord.Record) {
+		r.Bootstrap = &volumerecord.Bootstrap{Permit: todo.permit, InitialCluster: todo.members}
+	}); err != nil {
 		return err
 	}
 	b.core.setDown("bootstrapping a cluster: waiting until the use of the permit is recorded", time.Now())

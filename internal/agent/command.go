@@ -17,6 +17,7 @@ import (
 	"k8s.io/klog/v2"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/agent/etcdproc"
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/helpercmd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/version"
 )
@@ -41,8 +42,8 @@ func NewCommand() *cobra.Command {
 	logging := flag.NewFlagSet("klog", flag.ContinueOnError)
 	klog.InitFlags(logging)
 	root.PersistentFlags().AddGoFlag(logging.Lookup("v"))
-	root.AddCommand(newRunCommand(), newSidecarCommand(), newInstallCommand(), newRestoreCommand(), newSnapshotCommand(), newBackupCommand(), newCopyCommand(), newJoinCommand())
-	root.AddCommand(newFreeSpaceCommand(), newHashCommand())
+	root.AddCommand(newRunCommand(), newSidecarCommand())
+	root.AddCommand(helpercmd.Commands()...)
 	root.CompletionOptions.DisableDefaultCmd = true
 	return root
 }
@@ -171,7 +172,7 @@ func (o *options) config(env func(string) string) (Config, error) {
 			TLS:        etcd.TLSFiles{CA: o.caCert, Cert: o.cert, Key: o.key, ServerName: o.serverName},
 			Timeout:    o.timeout,
 			MetricsURL: o.metricsURL,
-			Session:    etcd.NewSession(userSource(o.user, o.passwordFile, env)),
+			Session:    etcd.NewSession(etcd.UserFromAgent(o.user, o.passwordFile, env)),
 		},
 		PollInterval:  o.pollInterval,
 		DataDir:       o.dataDir,

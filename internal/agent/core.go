@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/version"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -120,7 +121,7 @@ func (c *core) setHistory(h history) {
 }
 
 // resumeRecord continues from the volume's record.
-func (c *core) resumeRecord(r *record) {
+func (c *core) resumeRecord(r *volumerecord.Record) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.history, c.recorded = slices.Clone(r.Transitions), r.Transitions

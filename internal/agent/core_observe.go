@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -66,12 +67,12 @@ func (c *core) observe(o *observation) {
 // learn records the status that etcd has returned.
 func (c *core) learn(o *observation) {
 	s, k := o.status, &c.known
-	if id := idOf(s.MemberID); k.ID != id {
+	if id := volumerecord.IDOf(s.MemberID); k.ID != id {
 		// The member ID has changed. Clear the fields that only some observations set.
 		k.PeerTLSEnabled, k.DBSizeQuota, k.Raft, k.Voters = nil, nil, nil, nil
 		k.ID = id
 	}
-	k.ClusterID = idOf(s.ClusterID)
+	k.ClusterID = volumerecord.IDOf(s.ClusterID)
 	stage := o.stage()
 	k.State, k.SubState = stage.State, stage.SubState
 	k.DBSize, k.DBSizeInUse = quantity(s.DBSize), quantity(s.DBSizeInUse)
@@ -85,7 +86,7 @@ func (c *core) learn(o *observation) {
 	var alarms []v1alpha1.MemberAlarm
 	for _, a := range s.Alarms {
 		if a.Member != 0 {
-			alarms = append(alarms, v1alpha1.MemberAlarm{Type: a.Type, MemberID: idOf(a.Member)})
+			alarms = append(alarms, v1alpha1.MemberAlarm{Type: a.Type, MemberID: volumerecord.IDOf(a.Member)})
 		}
 	}
 	k.OtherAlarms = lifecycle.OtherAlarms(alarms, k.ID)

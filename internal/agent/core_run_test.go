@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -181,7 +182,7 @@ func TestTakeOver(t *testing.T) {
 			Transitions:      history(nil).Advance(lifecycle.Follower, at.Add(-time.Hour))}
 	})
 	c := runningCore(at)
-	c.resumeRecord(&record{
+	c.resumeRecord(&volumerecord.Record{
 		Transitions: history(nil).Advance(lifecycle.Follower, at.Add(-time.Hour)).Advance(lifecycle.Leader, at.Add(-time.Second)),
 		Action:      &v1alpha1.MemberActionStatus{ID: "a", Type: v1alpha1.MemberActionVerify, State: v1alpha1.OutcomeSucceeded},
 	})
@@ -217,7 +218,7 @@ func TestTakeOver(t *testing.T) {
 func TestUnpublishedAnswer(t *testing.T) {
 	at := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 	c := runningCore(at)
-	c.resumeRecord(&record{Action: &v1alpha1.MemberActionStatus{ID: "a", State: v1alpha1.OutcomeSucceeded}})
+	c.resumeRecord(&volumerecord.Record{Action: &v1alpha1.MemberActionStatus{ID: "a", State: v1alpha1.OutcomeSucceeded}})
 	c.setObject(edm(func(m *v1alpha1.EtcdMember) {
 		m.Status = v1alpha1.EtcdMemberStatus{PublishedBy: &v1alpha1.Publisher{Type: v1alpha1.PublisherAgent},
 			Action: &v1alpha1.MemberActionStatus{ID: "a", State: v1alpha1.OutcomeInProgress}}
@@ -233,7 +234,7 @@ func TestOlderRecord(t *testing.T) {
 	remembered := history(nil).Advance(lifecycle.Follower, at.Add(-time.Hour))
 	published := remembered.Enter(lifecycle.New, v1alpha1.ReasonVolumeMismatch, "", at.Add(-time.Minute))
 	c := runningCore(at)
-	c.resumeRecord(&record{Transitions: remembered})
+	c.resumeRecord(&volumerecord.Record{Transitions: remembered})
 	c.setObject(edm(func(m *v1alpha1.EtcdMember) {
 		m.Status = v1alpha1.EtcdMemberStatus{State: v1alpha1.StateNew, Transitions: published, PublishedBy: &v1alpha1.Publisher{Type: v1alpha1.PublisherAgent}}
 	}), at)

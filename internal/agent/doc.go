@@ -2,8 +2,7 @@
 //
 // In sidecar mode, another program starts etcd and the agent only observes. In run mode, the agent checks the data, decides how the member
 // enters the cluster, starts etcd, and carries out spec.action. cmd/etcdmember-agent calls NewCommand. Programs that embed an agent call Run.
-// The other commands copy the program into a pod (install), and do the work of the pods for
-// restores and snapshots.
+// Package helpercmd has the commands of helper pods.
 //
 //	observer    queries etcd and the file system every poll interval
 //	core        stores the known state and decides what to publish, without I/O or a clock
@@ -15,7 +14,7 @@
 //
 // and in run mode:
 //
-//	supervisor    runs etcd (internal/etcdproc): bring-up, signals, restart after a hold
+//	supervisor    runs etcd (package etcdproc): bring-up, signals, restart after a hold
 //	nextStep      decides the next step of bring-up from a startupState; no I/O
 //	bootstrapper  starts a new cluster, once for each permit
 //	joiner        changes the membership for a member without data

@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -27,7 +28,7 @@ func (h *holder) syncHold(object *v1alpha1.EtcdMember) string {
 	if is == was {
 		return was.action
 	}
-	err := h.record.change(func(r *record) { r.Held, r.HeldFor = is.action, is.object })
+	err := h.record.change(func(r *volumerecord.Record) { r.Held, r.HeldFor = is.action, is.object })
 	switch {
 	case err != nil && is.action == "":
 		h.log.Error(err, "Releasing the member")

@@ -8,9 +8,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety/membership"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/memberchange"
 )
 
 // joiner changes the cluster's membership for this member before etcd starts.
@@ -34,13 +35,13 @@ func (j *joiner) add(ctx context.Context, s *startupState, waiting string) error
 		return errors.New("this member does not join, because its pod is being deleted. Joining would leave a learner without a pod")
 	}
 	return j.change(s, waiting, "Joining as a learner", func(via []string) error {
-		return membership.AddThroughAnyVoter(via, etcd.IsReconfigurationRefused, func(voter string) error {
+		return memberchange.AddThroughAnyVoter(via, etcd.IsReconfigurationRefused, func(voter string) error {
 			return j.onMember(voter, func(c *etcd.Client) error {
 				m, err := c.AddLearner(ctx, j.command.AdvertisePeers)
 				if err != nil {
 					return err
 				}
-				return j.record.change(func(r *record) { r.Joining = idOf(m.ID) })
+				return j.record.change(func(r *volumerecord.Record) { r.Joining = volumerecord.IDOf(m.ID) })
 			})
 		})
 	})
@@ -86,8 +87,8 @@ func (j *joiner) checkRemoval(ctx context.Context, c *cluster, id etcd.ID) error
 		a := j.finder.query(ctx, u)
 		return a.status != nil && a.status.MemberID == id
 	})
-	err := membership.Removal{Runs: at >= 0, QuorumWithout: c.confirmed}.Check()
-	if errors.Is(err, membership.ErrRuns) {
+	err := memberchange.Removal{Runs: at >= 0, QuorumWithout: c.confirmed}.Check()
+	if errors.Is(err, memberchange.ErrRuns) {
 		return fmt.Errorf("member %s (%s) has this member's name or peer URL and runs at %s: two pods can't be one member", id, old.Name, old.ClientURLs[at])
 	}
 	return err
@@ -101,7 +102,7 @@ func (j *joiner) change(s *startupState, waiting, what string, call func(via []s
 	via := s.cluster.via
 	s.cluster = nil
 	// The agent must be able to record the change, and the data directory must not have changed since the decision.
-	if err := j.record.file.writable(); err != nil {
+	if err := j.record.file.Writable(); err != nil {
 		return fmt.Errorf("%s: %w", doing, err)
 	}
 	if contents, err := datadir.Look(j.command.Paths()); err != nil || contents != *s.contents {

@@ -12,6 +12,7 @@ import (
 	"google.golang.org/grpc"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 )
@@ -96,7 +97,7 @@ func TestJoinThroughAnyVoter(t *testing.T) {
 		if got := countRequests(voters); !slices.Equal(got, c.requests) {
 			t.Errorf("%s: the voters got %v requests, want %v", name, got, c.requests)
 		}
-		if got := j.record.get().Joining; (got == idOf(addedID)) != c.joins {
+		if got := j.record.get().Joining; (got == volumerecord.IDOf(addedID)) != c.joins {
 			t.Errorf("%s: the recorded ID is %q", name, got)
 		}
 	}

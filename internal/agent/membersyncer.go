@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -74,18 +75,18 @@ func (c *memberSyncer) advanceLog(ctx context.Context, check *check) {
 func (c *memberSyncer) updateMarker(ctx context.Context, status *etcd.Status) {
 	object, _ := c.core.seen()
 	expected := c.volume.expected(object)
-	expected.ClusterID = idOf(status.ClusterID)
+	expected.ClusterID = volumerecord.IDOf(status.ClusterID)
 	rec := c.record.get()
 	spent := rec.Spent
 	if object != nil && spent != object.Annotations[v1alpha1.AnnotationAcceptVolume] && c.hasCaughtUp(ctx, status, &object.Status) {
 		// The data has caught up with the published status, so the annotation has served its purpose.
 		spent = object.Annotations[v1alpha1.AnnotationAcceptVolume]
 	}
-	if !rec.stamp(expected) && rec.Joining == "" && rec.Bootstrap == nil && rec.Spent == spent {
+	if !rec.Stamp(expected) && rec.Joining == "" && rec.Bootstrap == nil && rec.Spent == spent {
 		return
 	}
-	if err := c.record.change(func(r *record) {
-		r.stamp(expected)
+	if err := c.record.change(func(r *volumerecord.Record) {
+		r.Stamp(expected)
 		r.Joining, r.Bootstrap, r.Spent = "", nil, spent
 	}); err != nil {
 		c.log.Error(err, "Writing the volume's marker")
@@ -94,7 +95,7 @@ func (c *memberSyncer) updateMarker(ctx context.Context, status *etcd.Status) {
 
 // hasCaughtUp reports whether the log on the volume has reached the published raft index. See core.logged.
 func (c *memberSyncer) hasCaughtUp(ctx context.Context, status *etcd.Status, published *v1alpha1.EtcdMemberStatus) bool {
-	if published.ID != idOf(status.MemberID) || published.Raft == nil || signed(status.RaftIndex) < published.Raft.Index {
+	if published.ID != volumerecord.IDOf(status.MemberID) || published.Raft == nil || signed(status.RaftIndex) < published.Raft.Index {
 		return false
 	}
 	_, err := c.etcd.LinearizableRead(ctx)
@@ -120,7 +121,7 @@ func (c *memberSyncer) recordMembers(ctx context.Context, own etcd.ID) error {
 			}
 		}
 	}
-	if err := c.record.change(func(r *record) { r.Members = others }); err != nil {
+	if err := c.record.change(func(r *volumerecord.Record) { r.Members = others }); err != nil {
 		c.log.Error(err, "Recording the other members' URLs")
 	}
 	return err

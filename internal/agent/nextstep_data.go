@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -80,7 +81,7 @@ func (s *startupState) needsFullValidation() bool { return s.record.Clean == nil
 // the database has applied are not enough.
 func (s *startupState) whyRolledBack() string {
 	survey := s.check.survey
-	if s.publishedID != idOf(survey.MemberID) || survey.LastIndex >= s.publishedIndex {
+	if s.publishedID != volumerecord.IDOf(survey.MemberID) || survey.LastIndex >= s.publishedIndex {
 		return ""
 	}
 	return fmt.Sprintf("the data ends at log entry %d, but this member has published entry %d: the volume was rolled back", survey.LastIndex, s.publishedIndex)
@@ -183,7 +184,7 @@ func withBadData(s *startupState, bad string) step {
 	case !s.cluster.confirmed:
 		wait.message = "the data is corrupt, and no quorum confirms that other members have a copy: " + s.cluster.whyUnconfirmed + ": " + bad
 		return wait
-	case s.dataCluster() != "" && s.dataCluster() != idOf(s.cluster.clusterID):
+	case s.dataCluster() != "" && s.dataCluster() != volumerecord.IDOf(s.cluster.clusterID):
 		wait.reason = v1alpha1.ReasonVolumeMismatch
 		wait.message = fmt.Sprintf("the data belongs to cluster %s, but the other members belong to cluster %s. The data is also corrupt: %s", s.dataCluster(), s.cluster.clusterID, bad)
 		return wait
@@ -197,7 +198,7 @@ func withBadData(s *startupState, bad string) step {
 func (s *startupState) dataCluster() v1alpha1.EtcdID {
 	switch {
 	case s.check.survey != nil && s.check.survey.ClusterID != 0:
-		return idOf(s.check.survey.ClusterID)
+		return volumerecord.IDOf(s.check.survey.ClusterID)
 	case s.record.Marker != nil:
 		return s.record.Marker.ClusterID
 	default:

@@ -8,9 +8,10 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety/membership"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/memberchange"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -130,7 +131,7 @@ func isUnstarted(m etcd.Member) bool { return len(m.ClientURLs) == 0 }
 // join decides for an empty member whose cluster has a leader.
 func join(s *startupState) step {
 	pending := step{at: lifecycle.Pending, reason: v1alpha1.ReasonWaitingToJoinAsLearner}
-	if known := s.knownCluster(); known != "" && known != idOf(s.cluster.clusterID) {
+	if known := s.knownCluster(); known != "" && known != volumerecord.IDOf(s.cluster.clusterID) {
 		gone := "EtcdMember, and create the EtcdMember again. The EtcdMember owns no other objects"
 		if m := s.record.Marker; m != nil && m.ClusterID != "" {
 			gone = "PVC, pod and " + gone // The volume's marker also records the cluster ID.
@@ -147,7 +148,7 @@ func join(s *startupState) step {
 	if id := s.record.Joining; id != "" {
 		for _, m := range s.cluster.members {
 			// Only a learner may start empty. A voter has received the leader's log, and that copy is gone.
-			if idOf(m.ID) == id && isUnstarted(m) && m.Learner {
+			if volumerecord.IDOf(m.ID) == id && isUnstarted(m) && m.Learner {
 				pending.do = doStart
 				return pending
 			}
@@ -160,11 +161,11 @@ func join(s *startupState) step {
 			"Expand the volume, or remove data that is kept aside there as docs/reference/member-start.md describes", quantity(s.available), quantity(need))
 		return pending
 	}
-	switch obstacle, i := membership.CheckAdd(listed(s.cluster.members), s.name, s.peerURLs); obstacle {
-	case membership.OldEntry:
+	switch obstacle, i := memberchange.CheckAdd(listed(s.cluster.members), s.name, s.peerURLs); obstacle {
+	case memberchange.OldEntry:
 		pending.do, pending.id = doRemove, s.cluster.members[i].ID
 		pending.message = fmt.Sprintf("member %s is this member's old entry, from before the data was lost", pending.id)
-	case membership.OtherLearner:
+	case memberchange.OtherLearner:
 		m := s.cluster.members[i]
 		name := m.Name
 		if isUnstarted(m) {
@@ -173,7 +174,7 @@ func join(s *startupState) step {
 		pending.message = fmt.Sprintf("waiting until %s (%s) is promoted, because only one learner at a time can join. "+
 			"If that learner is permanently gone, remove it with: %s",
 			m.ID, name, advice.Etcdctl("member remove", fmt.Sprint(m.ID)))
-	case membership.NoObstacle:
+	case memberchange.NoObstacle:
 		pending.do = doAdd
 	}
 	return pending

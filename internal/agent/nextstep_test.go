@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/agent/etcdproc"
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
@@ -38,7 +39,7 @@ var (
 )
 
 func TestNextStep(t *testing.T) {
-	ended := &fingerprint{}
+	ended := &volumerecord.Fingerprint{}
 	for _, test := range []struct {
 		name string
 		s    startupState
@@ -54,9 +55,9 @@ func TestNextStep(t *testing.T) {
 		{name: "held", s: startupState{heldBy: "h", contents: new(datadir.Present)}, do: doWait, at: lifecycle.New, reason: "Held", message: "action h"},
 		{name: "another's volume", s: startupState{mismatch: "member main-1, not main-0"}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "main-1, not main-0"},
 
-		{name: "data after a clean end", s: startupState{contents: new(datadir.Present), record: record{Clean: ended}}, do: doValidate, at: lifecycle.Sanity, reason: "DetectedPreviousCleanExit"},
+		{name: "data after a clean end", s: startupState{contents: new(datadir.Present), record: volumerecord.Record{Clean: ended}}, do: doValidate, at: lifecycle.Sanity, reason: "DetectedPreviousCleanExit"},
 		{name: "data after a crash", s: startupState{contents: new(datadir.Present)}, do: doValidate, at: lifecycle.Full, reason: "DetectedPreviousUncleanExit", check: func(s step) bool { return s.full }},
-		{name: "data that was changed", s: startupState{contents: new(datadir.Present), record: record{Clean: ended}, changed: "db"}, do: doValidate, at: lifecycle.Full, reason: "DetectedPreviousUncleanExit", message: "db has changed", check: func(s step) bool { return s.full }},
+		{name: "data that was changed", s: startupState{contents: new(datadir.Present), record: volumerecord.Record{Clean: ended}, changed: "db"}, do: doValidate, at: lifecycle.Full, reason: "DetectedPreviousUncleanExit", message: "db has changed", check: func(s step) bool { return s.full }},
 		{name: "data that can't be read", s: startupState{contents: new(datadir.Present), check: &check{err: fmt.Errorf("permission denied")}}, do: doWait, message: "permission denied"},
 		{name: "sound data, others not asked", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}}, do: doFindCluster},
 		{name: "sound data, others silent", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, cluster: silent}, do: doStart},
@@ -70,7 +71,7 @@ func TestNextStep(t *testing.T) {
 		{name: "sound after a crash, keys not compared", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(self, other, third)}, do: doCompare, uncompared: true},
 		{name: "intact after a crash, too large to compare", s: startupState{contents: new(datadir.Present), check: &check{survey: sound},
 			cluster: func() *cluster { c := confirmedBy(self, other, third); c.dbSize = 1 << 30; return c }()}, do: doStart, uncompared: true},
-		{name: "sound after a clean end, keys not compared", s: startupState{contents: new(datadir.Present), record: record{Clean: ended}, check: &check{survey: sound}, cluster: confirmedBy(self, other, third)}, do: doStart, uncompared: true},
+		{name: "sound after a clean end, keys not compared", s: startupState{contents: new(datadir.Present), record: volumerecord.Record{Clean: ended}, check: &check{survey: sound}, cluster: confirmedBy(self, other, third)}, do: doStart, uncompared: true},
 		{name: "sound after a crash, no member to compare with", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, cluster: silent}, do: doStart, uncompared: true},
 		{name: "a majority has other keys", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(self, other, third), compared: &comparison{against: "other keys"}}, do: doSetAside, at: lifecycle.New, reason: "DBCorruptionDetected", message: "other keys"},
 		{name: "a volume that was rolled back", s: startupState{contents: new(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, LastIndex: 9, ConsistentIndex: 8}}, publishedIndex: 10, publishedID: "a0", cluster: confirmedBy(self, other, third)}, do: doSetAside, at: lifecycle.New, reason: "DBValidationFailed", message: "entry 9", check: func(s step) bool { return s.kept == "RolledBack" }},
@@ -91,12 +92,12 @@ func TestNextStep(t *testing.T) {
 		{name: "corrupt, and the only member", s: startupState{contents: new(datadir.Present), check: corrupt, alone: true}, do: doWait, at: lifecycle.New, reason: "DBCorruptionDetected", message: "Restore a backup", check: func(s step) bool { return s.corrupt == "page 7 is gone" }},
 		{name: "corrupt, no quorum elsewhere", s: startupState{contents: new(datadir.Present), check: corrupt, cluster: silent}, do: doWait, at: lifecycle.New, reason: "DBCorruptionDetected", message: "none of main-1, main-2 has a leader"},
 		{name: "corrupt, a quorum elsewhere", s: startupState{contents: new(datadir.Present), check: corrupt, cluster: confirmedBy(self, other, third)}, do: doSetAside, at: lifecycle.New, reason: "DBCorruptionDetected", check: func(s step) bool { return s.kept == "Corrupt" }},
-		{name: "corrupt, of another cluster by its marker", s: startupState{contents: new(datadir.Present), check: &check{corrupt: "x"}, record: record{Marker: &marker{ClusterID: "c9"}}, cluster: confirmedBy(self, other)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch"},
+		{name: "corrupt, of another cluster by its marker", s: startupState{contents: new(datadir.Present), check: &check{corrupt: "x"}, record: volumerecord.Record{Marker: &volumerecord.Marker{ClusterID: "c9"}}, cluster: confirmedBy(self, other)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch"},
 		{name: "corrupt, read-only", s: startupState{contents: new(datadir.Present), check: corrupt, cluster: confirmedBy(self, other), readOnly: true}, do: doWait, message: "read-only"},
 		{name: "a torn log after a crash", s: startupState{contents: new(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, TornTail: true}}, cluster: confirmedBy(self, other)}, do: doStart},
-		{name: "the only member's torn log after a clean end", s: startupState{contents: new(datadir.Present), record: record{Clean: ended}, changed: "wal", check: &check{survey: &datadir.Survey{TornTail: true}}, alone: true, volume: "vol-1"}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "accept-volume=vol-1"},
-		{name: "the only member's torn log after a clean end, and a person has accepted it", s: startupState{contents: new(datadir.Present), record: record{Clean: ended}, changed: "wal", check: &check{survey: &datadir.Survey{TornTail: true}}, alone: true, accepted: true}, do: doStart},
-		{name: "a torn log after a clean end", s: startupState{contents: new(datadir.Present), record: record{Clean: ended}, changed: "wal", check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, TornTail: true}}, cluster: confirmedBy(self, other)}, do: doSetAside, at: lifecycle.New, reason: "DBCorruptionDetected", message: "the WAL's end is missing"},
+		{name: "the only member's torn log after a clean end", s: startupState{contents: new(datadir.Present), record: volumerecord.Record{Clean: ended}, changed: "wal", check: &check{survey: &datadir.Survey{TornTail: true}}, alone: true, volume: "vol-1"}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "accept-volume=vol-1"},
+		{name: "the only member's torn log after a clean end, and a person has accepted it", s: startupState{contents: new(datadir.Present), record: volumerecord.Record{Clean: ended}, changed: "wal", check: &check{survey: &datadir.Survey{TornTail: true}}, alone: true, accepted: true}, do: doStart},
+		{name: "a torn log after a clean end", s: startupState{contents: new(datadir.Present), record: volumerecord.Record{Clean: ended}, changed: "wal", check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, TornTail: true}}, cluster: confirmedBy(self, other)}, do: doSetAside, at: lifecycle.New, reason: "DBCorruptionDetected", message: "the WAL's end is missing"},
 
 		{name: "empty, others not asked", s: startupState{contents: new(datadir.Empty)}, do: doFindCluster},
 		{name: "empty, no API", s: startupState{contents: new(datadir.Empty), cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "can't be reached"},
@@ -105,17 +106,17 @@ func TestNextStep(t *testing.T) {
 		{name: "empty, a permit", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, cluster: silent}, do: doUsePermit, check: func(s step) bool { return s.permit == "p" && len(s.members) == 3 }},
 		{name: "empty, the permit is used", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "has been used"},
 		{name: "empty, a second permit after a first cluster", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "o", clusterID: "c1", cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "never bootstrapped"},
-		{name: "empty, a permit, and a volume that has seen a cluster", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, record: record{Marker: &marker{ClusterID: "c1"}}, cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "never bootstrapped"},
+		{name: "empty, a permit, and a volume that has seen a cluster", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, record: volumerecord.Record{Marker: &volumerecord.Marker{ClusterID: "c1"}}, cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "never bootstrapped"},
 		{name: "empty, a permit for others", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: &v1alpha1.BootstrapPermit{Permit: "p", InitialCluster: []string{"main-1"}}, cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "this member is main-0"},
 		{name: "empty, read-only", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, cluster: silent, readOnly: true}, do: doWait, message: "read-only"},
-		{name: "the permit is recorded", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}}, cluster: silent}, do: doBootstrap},
-		{name: "the first start was interrupted", s: startupState{contents: new(datadir.Fresh), api: apiKnown, permit: aPermit, permitUsed: "p", record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}, Marker: &marker{Member: "main-0"}}, cluster: silent}, do: doSetAside, message: "interrupted"},
-		{name: "the first start was interrupted before it wrote a file", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}, Marker: &marker{Member: "main-0"}}, cluster: silent}, do: doBootstrap},
-		{name: "an interrupted bootstrap, and the API is away", s: startupState{contents: new(datadir.Empty), record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}}, cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "bootstrap"},
+		{name: "the permit is recorded", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", record: volumerecord.Record{Bootstrap: &volumerecord.Bootstrap{Permit: "p", InitialCluster: aPermit.InitialCluster}}, cluster: silent}, do: doBootstrap},
+		{name: "the first start was interrupted", s: startupState{contents: new(datadir.Fresh), api: apiKnown, permit: aPermit, permitUsed: "p", record: volumerecord.Record{Bootstrap: &volumerecord.Bootstrap{Permit: "p", InitialCluster: aPermit.InitialCluster}, Marker: &volumerecord.Marker{Member: "main-0"}}, cluster: silent}, do: doSetAside, message: "interrupted"},
+		{name: "the first start was interrupted before it wrote a file", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", record: volumerecord.Record{Bootstrap: &volumerecord.Bootstrap{Permit: "p", InitialCluster: aPermit.InitialCluster}, Marker: &volumerecord.Marker{Member: "main-0"}}, cluster: silent}, do: doBootstrap},
+		{name: "an interrupted bootstrap, and the API is away", s: startupState{contents: new(datadir.Empty), record: volumerecord.Record{Bootstrap: &volumerecord.Bootstrap{Permit: "p", InitialCluster: aPermit.InitialCluster}}, cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "bootstrap"},
 		{name: "a late initial member", s: startupState{initialID: 0xa0, contents: new(datadir.Empty), api: apiKnown, permit: aPermit, cluster: confirmedBy(late, other, third)}, do: doUsePermit},
-		{name: "a late initial member whose permit is recorded", s: startupState{initialID: 0xa0, contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}}, cluster: confirmedBy(late, other, third)}, do: doBootstrap},
+		{name: "a late initial member whose permit is recorded", s: startupState{initialID: 0xa0, contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", record: volumerecord.Record{Bootstrap: &volumerecord.Bootstrap{Permit: "p", InitialCluster: aPermit.InitialCluster}}, cluster: confirmedBy(late, other, third)}, do: doBootstrap},
 		{name: "a late initial member of a cluster that was bootstrapped with another token", s: startupState{initialID: 0xaf, contents: new(datadir.Empty), api: apiKnown, permit: aPermit, cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "likewise, and its permit is recorded", s: startupState{initialID: 0xaf, contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}}, cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "likewise, and its permit is recorded", s: startupState{initialID: 0xaf, contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", record: volumerecord.Record{Bootstrap: &volumerecord.Bootstrap{Permit: "p", InitialCluster: aPermit.InitialCluster}}, cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
 		{name: "a permit, and a cluster that does not wait for it", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, cluster: confirmedBy(other, third)}, do: doAdd, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
 
 		{name: "joins", s: startupState{contents: new(datadir.Empty), api: apiKnown, cluster: confirmedBy(other, third)}, do: doAdd, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
@@ -124,17 +125,17 @@ func TestNextStep(t *testing.T) {
 		{name: "another cluster answers", check: func(s step) bool { return strings.Contains(s.message, ", delete this member's EtcdMember") }, s: startupState{contents: new(datadir.Empty), api: apiKnown, clusterID: "c9", cluster: confirmedBy(self, other, third)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "does not join another cluster"},
 		{name: "another cluster answers, by the volume's marker", check: func(s step) bool {
 			return strings.Contains(s.message, ", delete this member's PVC, pod and EtcdMember")
-		}, s: startupState{contents: new(datadir.Empty), record: record{Marker: &marker{ClusterID: "c9"}}, cluster: confirmedBy(other, third)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "does not join another cluster"},
+		}, s: startupState{contents: new(datadir.Empty), record: volumerecord.Record{Marker: &volumerecord.Marker{ClusterID: "c9"}}, cluster: confirmedBy(other, third)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "does not join another cluster"},
 		{name: "a permit that is void", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, invalidPermit: "p", whyPermitInvalid: "no bootstrap record", cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "no bootstrap record"},
 		{name: "a late initial member whose permit is void", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, invalidPermit: "p", cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
 		{name: "has lost its volume", s: startupState{contents: new(datadir.Empty), api: apiKnown, clusterID: "c1", cluster: confirmedBy(self, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", check: func(s step) bool { return s.id == 0xa0 }},
 		{name: "has lost its volume after a permit that is used", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
 		{name: "no room, and a former self", s: startupState{contents: new(datadir.Empty), api: apiKnown, available: 1 << 20, cluster: confirmedBy(self, other, third)}, do: doWait, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", message: "has 1Mi left"},
 		{name: "was added by another client", s: startupState{contents: new(datadir.Empty), api: apiKnown, cluster: confirmedBy(unjoined, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "was added by itself", s: startupState{contents: new(datadir.Empty), api: apiKnown, record: record{Joining: "b0"}, cluster: confirmedBy(unjoined, other, third)}, do: doStart, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "was added, started, and has lost its data", s: startupState{contents: new(datadir.Empty), api: apiKnown, record: record{Joining: "b0"}, cluster: confirmedBy(etcd.Member{ID: 0xb0, Name: "main-0", Learner: true, PeerURLs: []string{ownURL}, ClientURLs: served}, other)}, do: doForgetJoining, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "was added, and promoted by another client before it lost its data", s: startupState{contents: new(datadir.Empty), api: apiKnown, record: record{Joining: "b0"}, cluster: confirmedBy(etcd.Member{ID: 0xb0, PeerURLs: []string{ownURL}}, other)}, do: doForgetJoining, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "was added, and removed by another client", s: startupState{contents: new(datadir.Empty), api: apiKnown, record: record{Joining: "b0"}, cluster: confirmedBy(other)}, do: doForgetJoining, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "was added by itself", s: startupState{contents: new(datadir.Empty), api: apiKnown, record: volumerecord.Record{Joining: "b0"}, cluster: confirmedBy(unjoined, other, third)}, do: doStart, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "was added, started, and has lost its data", s: startupState{contents: new(datadir.Empty), api: apiKnown, record: volumerecord.Record{Joining: "b0"}, cluster: confirmedBy(etcd.Member{ID: 0xb0, Name: "main-0", Learner: true, PeerURLs: []string{ownURL}, ClientURLs: served}, other)}, do: doForgetJoining, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "was added, and promoted by another client before it lost its data", s: startupState{contents: new(datadir.Empty), api: apiKnown, record: volumerecord.Record{Joining: "b0"}, cluster: confirmedBy(etcd.Member{ID: 0xb0, PeerURLs: []string{ownURL}}, other)}, do: doForgetJoining, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "was added, and removed by another client", s: startupState{contents: new(datadir.Empty), api: apiKnown, record: volumerecord.Record{Joining: "b0"}, cluster: confirmedBy(other)}, do: doForgetJoining, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
 		{name: "another learner", s: startupState{contents: new(datadir.Empty), api: apiKnown, cluster: confirmedBy(other, etcd.Member{ID: 0xb2, Name: "main-2", PeerURLs: []string{thirdURL}, ClientURLs: served, Learner: true})}, do: doWait, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", message: "b2 (main-2)"},
 		{name: "another learner that has not started", s: startupState{contents: new(datadir.Empty), api: apiKnown, cluster: confirmedBy(other, etcd.Member{ID: 0xb2, PeerURLs: []string{thirdURL}, Learner: true})}, do: doWait, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", message: thirdURL},
 	} {
@@ -163,8 +164,8 @@ func TestNextStepNever(t *testing.T) {
 		confirmedBy(late, other, third), confirmedBy(other, etcd.Member{ID: 0xb2, PeerURLs: []string{thirdURL}, Learner: true})}
 	checks := []*check{nil, {survey: sound}, corrupt, {corrupt: "no database"}, {err: fmt.Errorf("x")}, {survey: &datadir.Survey{ClusterID: 0xc2, MemberID: 0xa0}},
 		{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, TornTail: true}}}
-	records := []record{{}, {Clean: &fingerprint{}}, {Marker: &marker{ClusterID: "c1"}}, {Marker: &marker{Member: "main-0"}, Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}},
-		{Joining: "b0"}, {Joining: "b0", Marker: &marker{ClusterID: "c1"}}, {Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}, Marker: &marker{ClusterID: "c1"}}}
+	records := []volumerecord.Record{{}, {Clean: &volumerecord.Fingerprint{}}, {Marker: &volumerecord.Marker{ClusterID: "c1"}}, {Marker: &volumerecord.Marker{Member: "main-0"}, Bootstrap: &volumerecord.Bootstrap{Permit: "p", InitialCluster: aPermit.InitialCluster}},
+		{Joining: "b0"}, {Joining: "b0", Marker: &volumerecord.Marker{ClusterID: "c1"}}, {Bootstrap: &volumerecord.Bootstrap{Permit: "p", InitialCluster: aPermit.InitialCluster}, Marker: &volumerecord.Marker{ClusterID: "c1"}}}
 	all, done := 0, map[verb]int{}
 	for _, c := range []*datadir.Contents{nil, new(datadir.Empty), new(datadir.Fresh), new(datadir.Present)} {
 		for _, check := range checks {
@@ -254,11 +255,13 @@ func forbidden(s *startupState, got step) string {
 		return "starts after a crash without comparing its keys"
 	case starts && has && !s.alone && s.publishedIndex > s.check.survey.LastIndex:
 		return "starts with an older state of its volume"
-	case (got.do == doRemove || got.do == doAdd || starts && !has) && confirmed && s.knownCluster() != "" && s.knownCluster() != idOf(s.cluster.clusterID):
+	case (got.do == doRemove || got.do == doAdd || starts && !has) && confirmed && s.knownCluster() != "" && s.knownCluster() != volumerecord.IDOf(s.cluster.clusterID):
 		return "joins another cluster"
 	case got.do == doStart && has && confirmed && s.check.survey.ClusterID != s.cluster.clusterID:
 		return "starts with another cluster's data"
-	case got.do == doStart && !has && !listed(func(m etcd.Member) bool { return idOf(m.ID) == s.record.Joining && m.Learner && len(m.ClientURLs) == 0 }):
+	case got.do == doStart && !has && !listed(func(m etcd.Member) bool {
+		return volumerecord.IDOf(m.ID) == s.record.Joining && m.Learner && len(m.ClientURLs) == 0
+	}):
 		return "starts empty"
 	case got.do == doSetAside && *s.contents == datadir.Fresh:
 		return "" // There is nothing in it.
@@ -295,7 +298,7 @@ func TestOnesDataOnAll(t *testing.T) {
 func TestUnnamedDataOnAll(t *testing.T) {
 	start := func(name, data, url string, spent string) step {
 		all := []string{"main-0", "main-1", "main-2"}
-		return nextStep(&startupState{name: name, peerURLs: []string{"http://" + name + ".main-peer:2380"}, available: -1, api: apiKnown, contents: new(datadir.Present), volume: "vol-1", record: record{Spent: spent},
+		return nextStep(&startupState{name: name, peerURLs: []string{"http://" + name + ".main-peer:2380"}, available: -1, api: apiKnown, contents: new(datadir.Present), volume: "vol-1", record: volumerecord.Record{Spent: spent},
 			check:   &check{survey: &datadir.Survey{ClusterID: 0xc2, MemberID: 0xa0, Members: []etcd.Member{{ID: 0xa0, Name: data, PeerURLs: []string{url}}}}},
 			cluster: &cluster{asked: slices.DeleteFunc(all, func(n string) bool { return n == name }), whyUnconfirmed: "none has a leader"}})
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/go-logr/logr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/agent/etcdproc"
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -69,7 +70,7 @@ func (p *parts) newSupervisor(config Config, command *etcdproc.Command, version 
 	m := newLocalMember(p.core, p.api, command, p.actor.finder, p.metrics, p.log.WithName("supervisor"), config.PodName, config.PodNamespace)
 	paths := command.Paths()
 	p.actor.paths, p.actor.remember = &paths, func(s *v1alpha1.MemberActionStatus) error {
-		return m.record.change(func(r *record) { r.Action = s })
+		return m.record.change(func(r *volumerecord.Record) { r.Action = s })
 	}
 	m.record.load()
 	p.add(func(ctx context.Context) { m.record.saveTransitions(ctx, p.history) })

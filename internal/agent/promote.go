@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety/membership"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/memberchange"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -21,7 +21,7 @@ func (c *memberSyncer) promote(ctx context.Context, own *etcd.Status, check *che
 	if !others.confirmed {
 		return errors.New(others.whyUnconfirmed)
 	}
-	p := membership.Promotion{LearnerCluster: own.ClusterID.String(), Cluster: others.clusterID.String(), Applied: own.RaftAppliedIndex}
+	p := memberchange.Promotion{LearnerCluster: own.ClusterID.String(), Cluster: others.clusterID.String(), Applied: own.RaftAppliedIndex}
 	if err := p.Check(); err != nil { // check first, because the leader may belong to another cluster
 		return err
 	}
@@ -52,7 +52,7 @@ func (c *memberSyncer) promote(ctx context.Context, own *etcd.Status, check *che
 }
 
 // catchUp waits until the learner has caught up or stops making progress. It returns true if the learner was promoted in the meantime.
-func (c *memberSyncer) catchUp(ctx context.Context, p *membership.Promotion) (promoted bool, err error) {
+func (c *memberSyncer) catchUp(ctx context.Context, p *memberchange.Promotion) (promoted bool, err error) {
 	for !p.CaughtUp() {
 		if !sleep.For(ctx, 50*time.Millisecond) {
 			return false, ctx.Err()

@@ -10,6 +10,7 @@ import (
 
 	"github.com/go-logr/logr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 )
 
@@ -18,16 +19,16 @@ var errForeign = errors.New("the volume belongs to another member")
 
 // recordStore is the record on the member's volume and its copy in memory. It is safe for concurrent use.
 type recordStore struct {
-	file *recordFile
+	file *volumerecord.File
 	core *core
 	log  logr.Logger
 	// dataDir is created if it does not exist.
 	dataDir string
 	// owner is the member's name and namespace.
-	owner marker
+	owner volumerecord.Marker
 
 	mu      sync.Mutex
-	current record
+	current volumerecord.Record
 	// broken is the error from reading the record, or nil.
 	broken error
 	// foreign is true if the record says that the volume belongs to another member. The rest of the record then does not apply to this
@@ -45,13 +46,13 @@ func (s *recordStore) load() {
 		s.broken = fmt.Errorf("creating the data directory: %w", err)
 		return
 	}
-	r, err := s.file.read()
+	r, err := s.file.Read()
 	if err != nil {
 		s.broken = err
 		return
 	}
-	if r.Marker.differs(s.owner) != "" {
-		s.foreign, s.current = true, record{Marker: r.Marker}
+	if r.Marker.Differs(s.owner) != "" {
+		s.foreign, s.current = true, volumerecord.Record{Marker: r.Marker}
 		return
 	}
 	s.current = *r
@@ -66,14 +67,14 @@ func (s *recordStore) problem() error {
 }
 
 // get is the record as it was last read or written.
-func (s *recordStore) get() record {
+func (s *recordStore) get() volumerecord.Record {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.current
 }
 
 // change modifies the record, first on the volume and then in memory.
-func (s *recordStore) change(change func(*record)) error {
+func (s *recordStore) change(change func(*volumerecord.Record)) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
@@ -85,7 +86,7 @@ func (s *recordStore) change(change func(*record)) error {
 	next := s.current
 	change(&next)
 	next.Transitions = s.core.transitions()
-	if err := s.file.write(&next); err != nil {
+	if err := s.file.Write(&next); err != nil {
 		return err
 	}
 	s.current = next
@@ -102,7 +103,7 @@ func (s *recordStore) takeOwnership() {
 // saveTransitions writes the transitions to the volume whenever they change, until the context ends.
 func (s *recordStore) saveTransitions(ctx context.Context, changed <-chan struct{}) {
 	for sleep.Until(ctx, changed, time.Time{}) {
-		if err := s.change(func(*record) {}); err != nil && !errors.Is(err, errForeign) {
+		if err := s.change(func(*volumerecord.Record) {}); err != nil && !errors.Is(err, errForeign) {
 			s.log.Error(err, "Cannot write the transitions to the volume. A restart would lose the unpublished transitions")
 		}
 	}

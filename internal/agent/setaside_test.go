@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/agent/quarantine"
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 )
 
@@ -22,8 +23,8 @@ func TestCrashWhileSettingAside(t *testing.T) {
 				t.Fatal(err)
 			}
 			// etcd has exited cleanly, and then the log was cut: it looks like one that a crash has torn.
-			if err := k.record.change(func(r *record) {
-				r.Joining, r.Clean = idOf(unjoined.ID), &fingerprint{Files: map[string]fileMark{log: {Size: 64 << 20}}}
+			if err := k.record.change(func(r *volumerecord.Record) {
+				r.Joining, r.Clean = volumerecord.IDOf(unjoined.ID), &volumerecord.Fingerprint{Files: map[string]volumerecord.FileMark{log: {Size: 64 << 20}}}
 			}); err != nil {
 				t.Fatal(err)
 			}

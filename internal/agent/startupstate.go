@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/agent/etcdproc"
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
@@ -59,14 +60,14 @@ type startupState struct {
 	accepted bool
 
 	// record is the record on the volume.
-	record record
+	record volumerecord.Record
 	// changed names a file that has changed since etcd exited cleanly, and is empty if none has. It is meaningful only if record.Clean is
 	// not nil.
 	changed string
 
 	contents *datadir.Contents
 	// inspectedFiles is the fingerprint of the files when contents was determined.
-	inspectedFiles *fingerprint
+	inspectedFiles *volumerecord.Fingerprint
 	check          *check
 	// alone says that no other member is known to exist.
 	alone   bool

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/agent/etcdproc"
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
@@ -32,7 +33,7 @@ func (s *supervisor) start(state *startupState) (*etcdproc.Process, error) {
 	var id etcd.ID
 	for _, m := range state.cluster.members {
 		switch {
-		case idOf(m.ID) == state.record.Joining:
+		case volumerecord.IDOf(m.ID) == state.record.Joining:
 			id = m.ID
 		case m.Name != "":
 			e.Cluster[m.Name] = m.PeerURLs
@@ -53,9 +54,9 @@ func (s *supervisor) start(state *startupState) (*etcdproc.Process, error) {
 // launch records that etcd is about to run, and starts etcd as the member with the given ID.
 func (s *supervisor) launch(id etcd.ID, e etcdproc.Entry) (*etcdproc.Process, error) {
 	expected := s.volume.expected(s.object())
-	if err := s.record.change(func(r *record) {
+	if err := s.record.change(func(r *volumerecord.Record) {
 		r.Clean = nil
-		r.stamp(expected)
+		r.Stamp(expected)
 	}); err != nil {
 		return nil, err
 	}
@@ -188,7 +189,7 @@ func (r *etcdRun) ended() {
 	if signal, ok := r.stopped.(syscall.Signal); ok && r.answered {
 		clean = code == 0 || code == 128+int(signal)
 	}
-	var left *fingerprint
+	var left *volumerecord.Fingerprint
 	if clean {
 		f, err := r.fingerprint()
 		if err != nil {
@@ -196,7 +197,7 @@ func (r *etcdRun) ended() {
 		}
 		left = f
 	}
-	if err := r.record.change(func(rec *record) { rec.Clean = left }); err != nil {
+	if err := r.record.change(func(rec *volumerecord.Record) { rec.Clean = left }); err != nil {
 		r.log.Error(err, "Cannot record how etcd has exited. The data will be validated in full")
 	}
 	r.metrics.exits.WithLabelValues(strconv.FormatBool(clean)).Inc()

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/agent/etcdproc"
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
@@ -46,12 +47,12 @@ type localMember struct {
 
 func newLocalMember(c *core, api memberAPI, command *etcdproc.Command, f *finder, m *metrics, log logr.Logger, pod, namespace string) *localMember {
 	return &localMember{core: c, api: api, command: command, finder: f, metrics: m, log: log, pod: pod, namespace: namespace,
-		record: &recordStore{file: newRecordFile(command.DataDir), core: c, log: log, dataDir: command.DataDir, owner: marker{Namespace: namespace, Member: command.Name}}}
+		record: &recordStore{file: volumerecord.NewFile(command.DataDir), core: c, log: log, dataDir: command.DataDir, owner: volumerecord.Marker{Namespace: namespace, Member: command.Name}}}
 }
 
 // fingerprint returns the current fingerprint of the member's data.
-func (m *localMember) fingerprint() (*fingerprint, error) {
-	return fingerprintOf(m.command.DataDir, m.command.WALDir)
+func (m *localMember) fingerprint() (*volumerecord.Fingerprint, error) {
+	return volumerecord.FingerprintOf(m.command.DataDir, m.command.WALDir)
 }
 
 // supervisor runs etcd as the agent's child process. It brings the member up one step at a time, and does so again after a hold. Each job
@@ -175,7 +176,7 @@ func (s *supervisor) do(ctx context.Context, state *startupState, todo step) (*e
 	case doAdd:
 		return nil, s.joiner.add(ctx, state, s.waiting)
 	case doForgetJoining:
-		return nil, s.record.change(func(r *record) { r.Joining = "" })
+		return nil, s.record.change(func(r *volumerecord.Record) { r.Joining = "" })
 	case doUpdate:
 		state.updated = true
 		return nil, s.joiner.update(ctx, state, todo.id, s.waiting)

@@ -18,6 +18,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/agent/etcdproc"
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
@@ -221,7 +222,9 @@ func TestNoSecondBootstrap(t *testing.T) {
 		want     bool
 	}{{datadir.Fresh, true}, {datadir.Present, false}} {
 		k, _ := newTestSupervisor(t, &clusterAPI{}, nil)
-		if err := k.record.change(func(r *record) { r.Bootstrap = &bootstrapRecord{"p", aPermit.InitialCluster} }); err != nil {
+		if err := k.record.change(func(r *volumerecord.Record) {
+			r.Bootstrap = &volumerecord.Bootstrap{Permit: "p", InitialCluster: aPermit.InitialCluster}
+		}); err != nil {
 			t.Fatal(err)
 		}
 		if err := os.MkdirAll(filepath.Join(k.command.DataDir, "member"), 0o700); err != nil {
@@ -248,7 +251,7 @@ func TestOtherDataInPlace(t *testing.T) {
 	}
 	defer client.Close()
 	k.memberSyncer.etcd = client
-	if err := k.record.change(func(r *record) { r.Marker = &marker{Member: "main-0", ClusterID: "c9"} }); err != nil {
+	if err := k.record.change(func(r *volumerecord.Record) { r.Marker = &volumerecord.Marker{Member: "main-0", ClusterID: "c9"} }); err != nil {
 		t.Fatal(err)
 	}
 	k.core.amend(time.Now(), func(s *v1alpha1.EtcdMemberStatus) { s.ClusterID = "c9" })
@@ -273,7 +276,9 @@ func TestAcceptedBefore(t *testing.T) {
 		m.Annotations = map[string]string{v1alpha1.AnnotationAcceptVolume: "vol-2"}
 	})
 	for _, test := range []struct{ accepted, want string }{{"vol-2", "remove the annotation first"}, {"", ""}} {
-		if err := k.record.change(func(r *record) { r.Marker, r.Accepted = &marker{VolumeID: "vol-1"}, test.accepted }); err != nil {
+		if err := k.record.change(func(r *volumerecord.Record) {
+			r.Marker, r.Accepted = &volumerecord.Marker{VolumeID: "vol-1"}, test.accepted
+		}); err != nil {
 			t.Fatal(err)
 		}
 		if why := k.volume.mismatch(object); !strings.Contains(why, test.want) || test.want == "" && why != "" {
@@ -298,7 +303,7 @@ func TestAcceptedOnce(t *testing.T) {
 		version++
 		k.core.setObject(edm(func(m *v1alpha1.EtcdMember) {
 			m.ResourceVersion, m.Annotations = strconv.Itoa(version), map[string]string{v1alpha1.AnnotationAcceptVolume: accepted}
-			m.Status = v1alpha1.EtcdMemberStatus{ID: idOf(ownID), Raft: &v1alpha1.RaftStatus{Index: index}}
+			m.Status = v1alpha1.EtcdMemberStatus{ID: volumerecord.IDOf(ownID), Raft: &v1alpha1.RaftStatus{Index: index}}
 		}), time.Now())
 	}
 	want := func(when string, accepted bool) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/agent/etcdproc"
 	"github.com/etcdmember/kubectl-etcdmember/internal/agent/quarantine"
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
@@ -46,7 +47,7 @@ func (d *dataChecker) inspect(s *startupState) error {
 	case err != nil:
 		s.changed = err.Error()
 	default:
-		s.changed = s.record.Clean.differs(s.inspectedFiles)
+		s.changed = s.record.Clean.Differs(s.inspectedFiles)
 	}
 	return nil
 }
@@ -58,7 +59,7 @@ func (d *dataChecker) dropIfChanged(s *startupState) {
 	}
 	now, err := d.fingerprint()
 	readable := *s.contents == datadir.Present && (s.check == nil || s.check.err == nil)
-	if readable && err == nil && s.inspectedFiles != nil && s.inspectedFiles.differs(now) == "" {
+	if readable && err == nil && s.inspectedFiles != nil && s.inspectedFiles.Differs(now) == "" {
 		return
 	}
 	s.contents = nil
@@ -99,7 +100,7 @@ func (d *dataChecker) setAside(s *startupState, todo step) error {
 	if *s.contents == datadir.Present {
 		// The member had a log, and so may have acknowledged entries. Without those entries, the member cannot continue as an initial
 		// member or as the learner that was added. etcd panics if its log is shorter than the leader expects.
-		if err := d.record.change(func(r *record) { r.Bootstrap, r.Joining = nil, "" }); err != nil {
+		if err := d.record.change(func(r *volumerecord.Record) { r.Bootstrap, r.Joining = nil, "" }); err != nil {
 			return err
 		}
 	}
@@ -110,7 +111,7 @@ func (d *dataChecker) setAside(s *startupState, todo step) error {
 	d.log.Info("Kept the data aside", "at", kept.Path, "why", todo.message)
 	// Clear the clean exit only after the data has been moved. The clean exit may be the only proof of corruption, because a truncated log
 	// looks like a log that was torn by a crash.
-	if err := d.record.change(func(r *record) { r.Clean = nil }); err != nil {
+	if err := d.record.change(func(r *volumerecord.Record) { r.Clean = nil }); err != nil {
 		return err
 	}
 	s.contents, s.check, s.changed, s.cluster, s.compared = nil, nil, "", nil, nil

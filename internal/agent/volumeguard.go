@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent/volumerecord"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -31,8 +32,8 @@ type volumeGuard struct {
 }
 
 // expected returns the marker that the member's own volume should have. Unknown fields are empty.
-func (g *volumeGuard) expected(object *v1alpha1.EtcdMember) marker {
-	m := marker{Namespace: g.namespace, Member: g.command.Name}
+func (g *volumeGuard) expected(object *v1alpha1.EtcdMember) volumerecord.Marker {
+	m := volumerecord.Marker{Namespace: g.namespace, Member: g.command.Name}
 	if object != nil {
 		m.Cluster = string(object.Spec.ClusterRef.Kind) + "/" + object.Spec.ClusterRef.Name
 	}
@@ -81,17 +82,17 @@ func (g *volumeGuard) mismatch(object *v1alpha1.EtcdMember) string {
 }
 
 // accept assigns the volume to the member if a user has set the annotation. Each value of the annotation counts once.
-func (g *volumeGuard) accept(accepted string, expected marker) {
+func (g *volumeGuard) accept(accepted string, expected volumerecord.Marker) {
 	rec := g.record.get()
 	switch {
 	case accepted == "" && (rec.Accepted != "" || rec.Spent != ""):
-		if err := g.record.change(func(r *record) { r.Accepted, r.Spent = "", "" }); err != nil && !errors.Is(err, errForeign) {
+		if err := g.record.change(func(r *volumerecord.Record) { r.Accepted, r.Spent = "", "" }); err != nil && !errors.Is(err, errForeign) {
 			g.log.Error(err, "Recording that the annotation is gone")
 		}
-	case accepted != "" && accepted == expected.VolumeID && accepted != rec.Accepted && rec.Marker.differs(expected) != "":
+	case accepted != "" && accepted == expected.VolumeID && accepted != rec.Accepted && rec.Marker.Differs(expected) != "":
 		g.log.Info("Accepting the volume for this member, as the annotation requests", "annotation", v1alpha1.AnnotationAcceptVolume, "volume", accepted, "was", rec.Marker)
 		g.record.takeOwnership()
-		if err := g.record.change(func(r *record) { r.Marker, r.Accepted = &expected, accepted }); err != nil {
+		if err := g.record.change(func(r *volumerecord.Record) { r.Marker, r.Accepted = &expected, accepted }); err != nil {
 			g.log.Error(err, "Writing the volume's marker")
 		}
 	}
@@ -99,7 +100,7 @@ func (g *volumeGuard) accept(accepted string, expected marker) {
 
 // compare describes how the recorded marker differs from the expected marker, and returns the marker that was compared. The volume ID is
 // left out if only one marker has the volume handle, because reading the handle needs permission for PersistentVolumes.
-func (g *volumeGuard) compare(expected marker) (compared marker, why string) {
+func (g *volumeGuard) compare(expected volumerecord.Marker) (compared volumerecord.Marker, why string) {
 	if err := g.record.problem(); err != nil {
 		return expected, err.Error()
 	}
@@ -107,7 +108,7 @@ func (g *volumeGuard) compare(expected marker) (compared marker, why string) {
 	if found != nil && strings.HasPrefix(found.VolumeID, "volume:") != strings.HasPrefix(expected.VolumeID, "volume:") {
 		expected.VolumeID = ""
 	}
-	if why = found.differs(expected); why == "" {
+	if why = found.Differs(expected); why == "" {
 		return expected, ""
 	}
 	why = "the volume belongs to another member. The volume's marker names " + why

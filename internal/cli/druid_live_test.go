@@ -9,7 +9,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/source"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -99,7 +99,7 @@ func TestDruidLive(t *testing.T) {
 			for _, m := range r.Members {
 				role, is := live.row(m.Name)
 				if wanted == 0 {
-					role, is = "", state.Stopped
+					role, is = "", tally.Stopped
 				}
 				if m.Role != role || m.Health != is {
 					t.Errorf("%s is %s, role %q (%s: %s), and truly %s, role %q", m.Name, m.Health, m.Role, m.Reason, m.Message, is, role)
@@ -128,8 +128,8 @@ func TestDruidLive(t *testing.T) {
 				return
 			}
 			voters, serving, needed := live.quorum(t, wanted)
-			held := map[bool]state.QuorumState{true: state.QuorumHeld, false: state.QuorumIsLost}[serving >= needed]
-			got, want := r.Quorum, state.Quorum{State: held, Voters: voters, Healthy: serving, Needed: needed}
+			held := map[bool]tally.QuorumState{true: tally.QuorumHeld, false: tally.QuorumIsLost}[serving >= needed]
+			got, want := r.Quorum, tally.Quorum{State: held, Voters: voters, Healthy: serving, Needed: needed}
 			got.Unknown = 0 // how many of those that don't serve can be reached at all is another question
 			if got != want {
 				t.Errorf("quorum %+v, and truly %+v", got, want)
@@ -179,7 +179,7 @@ func liveCluster(t *testing.T, state string, live askedCluster) model.Cluster {
 }
 
 // row is the true role and health of a member.
-func (c askedCluster) row(name string) (role string, is state.Health) {
+func (c askedCluster) row(name string) (role string, is tally.Health) {
 	m := c.member(name)
 	alarmed := slices.ContainsFunc(m.Alarms.Value, func(a struct {
 		MemberID uint64
@@ -189,18 +189,18 @@ func (c askedCluster) row(name string) (role string, is state.Health) {
 	})
 	switch {
 	case m.Status == nil:
-		return "", state.Unhealthy
+		return "", tally.Unhealthy
 	case m.learner():
-		return "Learner", state.Syncing
+		return "Learner", tally.Syncing
 	case m.Status.Leader == m.Status.Header.MemberID:
 		role = "Leader"
 	default:
 		role = "Follower"
 	}
 	if !m.serves() || alarmed { // a member that raises an alarm says that its data is in danger
-		return role, state.Unhealthy
+		return role, tally.Unhealthy
 	}
-	return role, state.Healthy
+	return role, tally.Healthy
 }
 
 // mustBeTold are the findings that follow from the answers alone, each with the reason for it.

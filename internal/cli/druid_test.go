@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 )
 
@@ -124,7 +124,7 @@ func TestDruidGolden(t *testing.T) {
 				verdicts = append(verdicts, c.Verdict)
 				clusters = append(clusters, "etcd/"+c.Metadata.Name+": "+string(c.Verdict)+".")
 				for _, m := range c.Members {
-					if m.Health == state.Healthy {
+					if m.Health == tally.Healthy {
 						note = unproven
 					}
 				}

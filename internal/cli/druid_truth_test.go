@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 )
 
@@ -22,12 +22,12 @@ type shown struct {
 	Leader   string
 	Wanted   int
 	Quorum   struct {
-		State                            state.QuorumState
+		State                            tally.QuorumState
 		Voters, Healthy, Unknown, Needed int
 	}
 	Members []struct {
 		Name, Role, ID, ClusterID, Reason string
-		Health                            state.Health
+		Health                            tally.Health
 	}
 	Findings []struct {
 		Code, Subject string
@@ -71,12 +71,12 @@ func truthOfMembers(t *testing.T, got shown, live askedCluster, objects captured
 		}
 		ids[row.ID] = row.Name
 		switch {
-		case row.Health == state.Healthy && m.learner():
+		case row.Health == tally.Healthy && m.learner():
 			t.Errorf("%s is Healthy, and truly it is a learner: %+v", row.Name, s)
-		case row.Health == state.Healthy && !s.grounded():
+		case row.Health == tally.Healthy && !s.grounded():
 			t.Errorf("%s is Healthy without grounds in the objects: %+v", row.Name, s)
-		case row.Health != state.Healthy && m.healthy():
-			if row.Health != state.Unknown {
+		case row.Health != tally.Healthy && m.healthy():
+			if row.Health != tally.Unknown {
 				t.Errorf("%s is %s (%s), and truly it serves: it may be Healthy, or Unknown because %s", row.Name, row.Health, row.Reason, cmp.Or(s.doubtful(), "nothing lets it be in doubt"))
 			} else if s.doubtful() == "" {
 				t.Errorf("%s is Unknown (%s), and nothing in the objects lets it be in doubt: %+v", row.Name, row.Reason, s)
@@ -184,10 +184,10 @@ func truthOfVerdict(t *testing.T, got shown, live askedCluster, objects captured
 	if truth == verdict.Hibernated {
 		return
 	}
-	if got.Quorum.State == state.QuorumHeld && serving+deceptive < needed {
+	if got.Quorum.State == tally.QuorumHeld && serving+deceptive < needed {
 		t.Errorf("quorum is Held, and truly %d of %d voters serve", serving, voters)
 	}
-	if got.Quorum.State == state.QuorumIsLost && serving >= needed {
+	if got.Quorum.State == tally.QuorumIsLost && serving >= needed {
 		t.Errorf("quorum is Lost, and truly %d of %d voters serve", serving, voters)
 	}
 }

@@ -131,19 +131,3 @@ func TestEndpointsRefused(t *testing.T) {
 		}
 	}
 }
-
-func TestNodePKI(t *testing.T) {
-	dir := t.TempDir()
-	var got []string
-	for _, name := range []string{"healthcheck-client.key", "ca.crt", "server.crt", "server.key", "healthcheck-client.crt"} {
-		if err := os.WriteFile(filepath.Join(dir, name), nil, 0o600); err != nil {
-			t.Fatal(err)
-		}
-		ca, cert, key := invocation.NodePKI{Dir: dir}.Files()
-		got = append(got, strings.ReplaceAll(ca+" "+cert+" "+key, dir+"/", ""))
-	}
-	want := "  ,ca.crt  ,ca.crt  ,ca.crt server.crt server.key,ca.crt healthcheck-client.crt healthcheck-client.key"
-	if strings.Join(got, ",") != want {
-		t.Errorf("%q, want %q", got, want)
-	}
-}

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/version/publisher"
+	"github.com/etcdmember/kubectl-etcdmember/internal/version"
 )
 
 // manualPages has the page that explains each command. The key of the root command is empty. A subcommand without an entry has the page of
@@ -62,5 +62,5 @@ func manualURL(cmd *cobra.Command) string {
 }
 
 func pageURL(page string) string {
-	return "https://github.com/" + publisher.Repository + "/blob/main/" + page
+	return "https://github.com/" + version.Repository + "/blob/main/" + page
 }

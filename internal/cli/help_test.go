@@ -10,10 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
-	"github.com/etcdmember/kubectl-etcdmember/internal/cli/taskcmd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/test/clitest"
 )
@@ -105,28 +103,6 @@ func TestHelpCommonFlags(t *testing.T) {
 			if cmd.Flags().Lookup(name) == nil {
 				t.Errorf("commonFlags has --%s for %s, which has no such flag", name, command)
 			}
-		}
-	}
-}
-
-// TestFenced: replace takes the member's name as restore does, and still a boolean.
-func TestFenced(t *testing.T) {
-	for args, want := range map[string]string{
-		"main-1": "false", "main-1 --fenced": "true", "main-1 --fenced=false": "false", "main-1 --fenced=main-1": "true", "main-1 --fenced main-1": "true",
-		"main main-1 --fenced=main-1": "true", "main-1 --fenced=main-2": "--fenced=main-2 is not the member to replace, main-1",
-	} {
-		kind, cmd := taskcmd.NewReplaceType(), &cobra.Command{}
-		kind.Add(cmd, nil)
-		if err := cmd.ParseFlags(strings.Fields(args)); err != nil {
-			t.Fatal(err)
-		}
-		config, err := kind.Config(cmd.Flags())
-		got := fmt.Sprint(err)
-		if err == nil {
-			got = fmt.Sprint(ptr.Deref(config.Replace.Fenced, false))
-		}
-		if got != want {
-			t.Errorf("%s: %s, want %s", args, got, want)
 		}
 	}
 }

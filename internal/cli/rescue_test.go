@@ -11,8 +11,6 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 	"go.uber.org/zap"
 	"google.golang.org/protobuf/proto"
-
-	"github.com/etcdmember/kubectl-etcdmember/internal/cli/rescuecmd"
 )
 
 // onlyALog is a data directory whose database is gone. test/e2e/process has those that etcd has written.
@@ -84,14 +82,5 @@ func TestRescueCommands(t *testing.T) {
 		if strings.HasSuffix(args, "json") {
 			validate(t, "datadir", got.stdout)
 		}
-	}
-}
-
-func TestRescuePrintsUnknownLossesBesideKnownOnes(t *testing.T) {
-	report := &rescuecmd.DataReport{Recovery: &rescuecmd.Recovery{Losses: []string{"A known loss."}, Unchecked: []string{"A possible loss."}}}
-	var out strings.Builder
-	report.WritePlan(&out)
-	if want := "Lost:    A known loss.\nUnknown: A possible loss.\n"; !strings.HasSuffix(out.String(), want) {
-		t.Errorf("got %q, want it to end with %q", out.String(), want)
 	}
 }

@@ -19,7 +19,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
-	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 )
 
 func TestRouteHasNoSecret(t *testing.T) {
@@ -39,17 +38,6 @@ func TestRouteRepeatsImpersonation(t *testing.T) {
 	}
 	const want = "kubectl --as eve --as-uid 7 --as-group system:masters --as-group 'on call' get pv"
 	if got := f.Route().Message("kubectl get pv"); got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
-}
-
-func TestCampaignNamesEachContext(t *testing.T) {
-	f := invocation.NewFactory()
-	*f.Config.KubeConfig, *f.Config.Context = "seeds", "current"
-	var r document.CampaignResult
-	r.Clusters = slices.Grow(r.Clusters, 1)[:1]
-	r.Clusters[0].Context, r.Clusters[0].Message = "seed-2", "see 'kubectl get pv'"
-	if got, want := f.RoutedResult(r).Clusters[0].Message, "see 'kubectl --kubeconfig seeds --context seed-2 get pv'"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

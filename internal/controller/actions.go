@@ -19,7 +19,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/answer"
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/verify"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/actiontask"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -146,7 +145,7 @@ func (r *ActionReconciler) carryOut(ctx context.Context, key model.Key, m *v1alp
 	}
 	defer member.Close()
 	if m.Spec.Action.Type == v1alpha1.MemberActionVerify {
-		return verify.Running(ctx, member.Client, compare.SpaceOf(c, time.Now())), nil
+		return compare.VerifyRunning(ctx, member.Client, compare.SpaceOf(c, time.Now())), nil
 	}
 	return action.StepDown(ctx, member.Client, m.Spec.Action, func(ctx context.Context, listed etcd.Member) (*etcd.Status, error) {
 		i := slices.IndexFunc(c.Members, func(f model.Member) bool { return f.ID.Value == listed.ID.String() && f.Live.Value.Serves })

@@ -18,7 +18,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/controller/core"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/bootstrap"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/permitted"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -46,7 +45,7 @@ func CacheOptions(namespaces []string) cache.Options {
 	}
 	for _, namespace := range namespaces {
 		if o.DefaultNamespaces == nil {
-			o.DefaultNamespaces, o.NewInformer = map[string]cache.Config{}, permitted.NewInformer
+			o.DefaultNamespaces, o.NewInformer = map[string]cache.Config{}, newPermittedInformer
 		}
 		o.DefaultNamespaces[namespace] = cache.Config{}
 	}

@@ -15,7 +15,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/controller/core"
-	"github.com/etcdmember/kubectl-etcdmember/internal/task/bindinghold"
 	"github.com/etcdmember/kubectl-etcdmember/internal/version"
 )
 
@@ -59,7 +58,7 @@ For high availability, run several replicas with --leader-elect. Only one replic
 			if err := core.Register(mgr, o.reconciler.core(), o.reconciler.parts); err != nil {
 				return err
 			}
-			if err := bindinghold.Setup(mgr, o.manager.Namespaces); err != nil {
+			if err := setupBindingHold(mgr, o.manager.Namespaces); err != nil {
 				return err
 			}
 			if err := start(command.Context(), mgr); err != nil {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/controller/core"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
-	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/installscope"
 )
 
 // DefaultSamplingInterval is the time between two queries of a member that has no agent.
@@ -44,7 +44,7 @@ type Options struct {
 // CustomResourceDefinitions of EtcdMember and EtcdMemberTask are installed and the roles are bound, the manager runs without the
 // reconcilers, and logs the cause. The CustomResourceDefinitions of etcd-druid are not required.
 func Setup(mgr manager.Manager, o Options) error {
-	return core.Setup(mgr, o.core(), embedded.Record{AgentImage: o.AgentImage, AgentPullSecret: o.AgentPullSecret}, o.parts)
+	return core.Setup(mgr, o.core(), installscope.Record{AgentImage: o.AgentImage, AgentPullSecret: o.AgentPullSecret}, o.parts)
 }
 
 // core returns the options of the reconcilers that package members also runs.

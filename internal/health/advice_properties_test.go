@@ -15,7 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/source"
 	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
@@ -287,7 +287,7 @@ func withTask(c model.Cluster, t model.MemberTask) health.Report {
 
 // repairDuringTask lets a task work on each member. Under etcd-druid, the task also waits for a learner whose sidecar repeats the request to join.
 func repairDuringTask(in input) (applies bool, how string) {
-	if in.Unmanaged != "" || in.report.Quorum.State != state.QuorumHeld {
+	if in.Unmanaged != "" || in.report.Quorum.State != tally.QuorumHeld {
 		return false, ""
 	}
 	for i, m := range in.Members {
@@ -325,7 +325,7 @@ func repairHiddenByTask(in input) (applies bool, how string) {
 		stalled, blocked := waiting, waiting
 		stalled.Stalled, blocked.Reason = "no progress for 30m", v1alpha1.TaskReasonNotFenced
 		tasks := []model.MemberTask{stalled, blocked}
-		if in.report.Quorum.State == state.QuorumIsLost && len(in.Members) > 1 {
+		if in.report.Quorum.State == tally.QuorumIsLost && len(in.Members) > 1 {
 			tasks = append(tasks, waiting)
 		}
 		for _, task := range tasks {

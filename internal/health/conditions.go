@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -52,11 +52,11 @@ func ClusterConditions(c model.Cluster, now time.Time) []metav1.Condition {
 		if m.IsSurplus {
 			continue
 		}
-		if m.Vote == state.VoteUp {
+		if m.Vote == tally.VoteUp {
 			up++
 			continue
 		}
-		if m.Vote != state.VoteUnknown {
+		if m.Vote != tally.VoteUnknown {
 			down++
 		}
 		not = append(not, fmt.Sprintf("%s (%s)", m.Name, cmp.Or(m.Reason, string(m.Health))))

@@ -5,7 +5,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/drain"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -24,13 +24,13 @@ func JudgeDrain(node string, reports []Report, offline bool, unread ...string) d
 }
 
 func convertForDrain(r *Report) drain.Cluster {
-	c := drain.Cluster{Cluster: &r.Cluster, Quorum: r.Quorum, Route: r.route, Members: make([]state.Member, len(r.Members))}
+	c := drain.Cluster{Cluster: &r.Cluster, Quorum: r.Quorum, Route: r.route, Members: make([]tally.Member, len(r.Members))}
 	for i := range r.Members {
 		m := &r.Members[i]
-		c.Members[i] = state.Member{Member: &m.Member, Health: m.Health, Message: m.Message, Vote: m.vote, IsListed: m.isListed}
+		c.Members[i] = tally.Member{Member: &m.Member, Health: m.Health, Message: m.Message, Vote: m.vote, IsListed: m.isListed}
 	}
 	// The quorum already counts the desired members that are missing, and all entries of a known member list.
-	isCounted := slices.ContainsFunc(c.Members, func(m state.Member) bool { return m.IsListed || m.Health == state.Missing })
+	isCounted := slices.ContainsFunc(c.Members, func(m tally.Member) bool { return m.IsListed || m.Health == tally.Missing })
 	// Any other warning MembersMissing suggests a voter that has no row, such as a peer that only the logs name. That voter could raise the quorum.
 	c.MayHaveUncountedVoters = !r.needsAnswer && !isCounted && slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Code == finding.MembersMissing && f.Severity == finding.Warning })
 	if r.needsAnswer {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -386,7 +386,7 @@ func neverReady(phase string) func(*model.Pod) {
 func TestLeaseMeansNothingWithoutAClock(t *testing.T) {
 	r := Judge(druid(3), Options{Now: now, FreshnessUnknown: true})
 	check(t, "verdict", r.Verdict, verdict.Unknown)
-	if slices.ContainsFunc(r.Members, func(m MemberReport) bool { return m.Health == state.Healthy || m.Role != "" }) {
+	if slices.ContainsFunc(r.Members, func(m MemberReport) bool { return m.Health == tally.Healthy || m.Role != "" }) {
 		t.Errorf("a member is healthy, or has a role: %+v", r.Members)
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -76,12 +76,12 @@ func TestStartWithoutQuorum(t *testing.T) {
 	for _, test := range []struct {
 		name    string
 		cluster model.Cluster
-		quorum  state.QuorumState
+		quorum  tally.QuorumState
 		hint    bool
 	}{
-		{"all have just started", asked(3, at(0, started(5*time.Second)), at(1, started(5*time.Second)), at(2, started(5*time.Second))), state.QuorumIsUnknown, true},
-		{"they started long ago, and the third is gone", asked(3, at(0, silent(false)), at(1, started(time.Hour)), at(2, started(time.Hour))), state.QuorumIsLost, true},
-		{"the others serve", asked(3, at(2, started(time.Hour))), state.QuorumHeld, false},
+		{"all have just started", asked(3, at(0, started(5*time.Second)), at(1, started(5*time.Second)), at(2, started(5*time.Second))), tally.QuorumIsUnknown, true},
+		{"they started long ago, and the third is gone", asked(3, at(0, silent(false)), at(1, started(time.Hour)), at(2, started(time.Hour))), tally.QuorumIsLost, true},
+		{"the others serve", asked(3, at(2, started(time.Hour))), tally.QuorumHeld, false},
 	} {
 		r := Judge(test.cluster, Options{Now: now})
 		check(t, test.name, r.Quorum.State, test.quorum)

@@ -7,12 +7,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/members"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/memberhealth"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/membership"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/quorum"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/revise"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -33,12 +33,12 @@ func Judge(c model.Cluster, o Options) Report {
 // NeedsQuery reports whether a cluster has a running member without a current published status. Only a query can then show that the
 // cluster is healthy. With Options.ChecksPublished, any running member needs a query.
 func NeedsQuery(c model.Cluster, o Options) bool {
-	return facts.New(c, o, state.View{}).NeedsQuery()
+	return facts.New(c, o, tally.View{}).NeedsQuery()
 }
 
 // NeedsComparison reports whether only a comparison of the members' data can show that a ready cluster is healthy.
 func NeedsComparison(c model.Cluster, o Options) bool {
-	fs := facts.New(c, o, state.View{})
+	fs := facts.New(c, o, tally.View{})
 	return len(fs.RecentEmptyMajority().Empty) > 0 && !fs.IsAnyEtcdUnready() && !c.HasEqualData()
 }
 
@@ -47,21 +47,21 @@ type pipeline struct {
 	facts     *facts.Facts
 	diagnoser *diagnosis.Diagnoser
 	advisor   *remedy.Advisor
-	evaluator members.Evaluator
+	evaluator memberhealth.Evaluator
 	comparer  membership.Comparer
 	checker   checks.Checker
 
-	state    state.Cluster
+	state    tally.Cluster
 	findings []finding.Finding
 }
 
 func newPipeline(c model.Cluster, o Options) *pipeline {
 	p := &pipeline{}
-	p.state.Members = make([]state.Member, 0, len(c.Members))
+	p.state.Members = make([]tally.Member, 0, len(c.Members))
 	p.facts = facts.New(c, o, p.state.View())
 	p.diagnoser = diagnosis.New(p.facts)
 	p.advisor = remedy.New(p.diagnoser)
-	p.evaluator = members.NewEvaluator(&p.state, p.diagnoser, p.advisor)
+	p.evaluator = memberhealth.NewEvaluator(&p.state, p.diagnoser, p.advisor)
 	p.comparer = membership.NewComparer(&p.state, p.diagnoser, p.advisor)
 	p.checker = checks.NewChecker(p.diagnoser, p.advisor, p)
 	return p
@@ -110,7 +110,7 @@ func (p *pipeline) evaluateMember(observed *model.Member) {
 			m.Apply(result.Effects)
 		}
 		// etcd-druid stops this member on purpose during a scale-in, so the stop is not reported as a failure.
-		if m.Vote != state.VoteUp && p.facts.IsLeaving(*observed) {
+		if m.Vote != tally.VoteUp && p.facts.IsLeaving(*observed) {
 			m.MarkLeaving()
 			found = revise.KeepDamage(found)
 		}

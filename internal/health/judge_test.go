@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -18,270 +18,270 @@ func TestVerdict(t *testing.T) {
 		unsure  bool
 		verdict verdict.Verdict
 		reason  finding.Code
-		quorum  state.QuorumState
+		quorum  tally.QuorumState
 		// health is each member's first letter: H, U(nhealthy), S(yncing), ? (Unknown), M(issing).
 		health string
 		leader string
 		codes  string
 	}{
 		"three voters serve": {
-			cluster: cluster(3), verdict: verdict.Healthy, quorum: state.QuorumHeld, health: "HHH", leader: "main-0",
+			cluster: cluster(3), verdict: verdict.Healthy, quorum: tally.QuorumHeld, health: "HHH", leader: "main-0",
 		},
 		"a single voter serves": {
-			cluster: cluster(1), verdict: verdict.Healthy, quorum: state.QuorumHeld, health: "H", leader: "main-0",
+			cluster: cluster(1), verdict: verdict.Healthy, quorum: tally.QuorumHeld, health: "H", leader: "main-0",
 		},
 		"observed from outside, and nothing has changed for minutes": {
 			cluster: cluster(3, at(0, observed(now.Add(-3*time.Minute-15*time.Second))), at(1, observed(now.Add(-4*time.Minute-15*time.Second))), at(2, observed(now))),
-			verdict: verdict.Healthy, quorum: state.QuorumHeld, health: "HHH", leader: "main-0",
+			verdict: verdict.Healthy, quorum: tally.QuorumHeld, health: "HHH", leader: "main-0",
 		},
 		"observed from outside, by a controller that has gone": {
 			cluster: cluster(1, at(0, observed(now.Add(-4*time.Minute-16*time.Second)))),
-			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: state.QuorumIsUnknown, health: "?", codes: "QuorumUnknown PublisherGone NoLeaderKnown",
+			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: tally.QuorumIsUnknown, health: "?", codes: "QuorumUnknown PublisherGone NoLeaderKnown",
 		},
 		"one of three does not answer": {
 			cluster: cluster(3, at(2, notServing("NotAnswering"))),
-			verdict: verdict.Degraded, reason: finding.MemberNotServing, quorum: state.QuorumHeld, health: "HHU", leader: "main-0", codes: "MemberNotServing",
+			verdict: verdict.Degraded, reason: finding.MemberNotServing, quorum: tally.QuorumHeld, health: "HHU", leader: "main-0", codes: "MemberNotServing",
 		},
 		"the leader does not answer, and nobody else leads yet": {
 			cluster: cluster(3, at(0, notServing("NotAnswering"))),
-			verdict: verdict.Degraded, reason: finding.MemberNotServing, quorum: state.QuorumHeld, health: "UHH", codes: "MemberNotServing NoLeaderKnown",
+			verdict: verdict.Degraded, reason: finding.MemberNotServing, quorum: tally.QuorumHeld, health: "UHH", codes: "MemberNotServing NoLeaderKnown",
 		},
 		"two of three do not answer": {
 			cluster: cluster(3, at(0, notServing("NotAnswering")), at(1, notServing("NotAnswering"))),
-			verdict: verdict.Unhealthy, reason: finding.QuorumLost, quorum: state.QuorumIsLost, health: "UUH",
+			verdict: verdict.Unhealthy, reason: finding.QuorumLost, quorum: tally.QuorumIsLost, health: "UUH",
 			codes: "QuorumLost MemberNotServing MemberNotServing NoLeaderKnown",
 		},
 		"a single voter does not answer": {
 			cluster: cluster(1, at(0, notServing("NotAnswering"))),
-			verdict: verdict.Unhealthy, reason: finding.QuorumLost, quorum: state.QuorumIsLost, health: "U", codes: "QuorumLost MemberNotServing NoLeaderKnown",
+			verdict: verdict.Unhealthy, reason: finding.QuorumLost, quorum: tally.QuorumIsLost, health: "U", codes: "QuorumLost MemberNotServing NoLeaderKnown",
 		},
 		"one publisher of three has gone": {
 			cluster: cluster(3, at(1, publisherGone)),
-			verdict: verdict.Degraded, reason: finding.PublisherGone, quorum: state.QuorumHeld, health: "H?H", leader: "main-0", codes: "PublisherGone",
+			verdict: verdict.Degraded, reason: finding.PublisherGone, quorum: tally.QuorumHeld, health: "H?H", leader: "main-0", codes: "PublisherGone",
 		},
 		"two publishers of three have gone: unknown is not healthy, and not lost": {
 			cluster: cluster(3, at(1, publisherGone), at(2, publisherGone)),
-			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: state.QuorumIsUnknown, health: "H??", leader: "main-0",
+			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: tally.QuorumIsUnknown, health: "H??", leader: "main-0",
 			codes: "QuorumUnknown PublisherGone PublisherGone",
 		},
 		"one is down and one can't be judged": {
 			cluster: cluster(3, at(1, publisherGone), at(2, notServing("NotAnswering"))),
-			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: state.QuorumIsUnknown, health: "H?U", leader: "main-0",
+			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: tally.QuorumIsUnknown, health: "H?U", leader: "main-0",
 			codes: "QuorumUnknown PublisherGone MemberNotServing",
 		},
 		"two of five are down and one can't be judged": {
 			cluster: cluster(5, at(1, publisherGone), at(2, notServing("NotAnswering")), at(3, notServing("NotAnswering"))),
-			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: state.QuorumIsUnknown, health: "H?UUH", leader: "main-0",
+			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: tally.QuorumIsUnknown, health: "H?UUH", leader: "main-0",
 			codes: "QuorumUnknown PublisherGone MemberNotServing MemberNotServing",
 		},
 		"three of five are down, whatever the one that can't be judged is": {
 			cluster: cluster(5, at(1, publisherGone), at(2, notServing("NotAnswering")), at(3, notServing("NotAnswering")), at(4, notServing("NotAnswering"))),
-			verdict: verdict.Unhealthy, reason: finding.QuorumLost, quorum: state.QuorumIsLost, health: "H?UUU", leader: "main-0",
+			verdict: verdict.Unhealthy, reason: finding.QuorumLost, quorum: tally.QuorumIsLost, health: "H?UUU", leader: "main-0",
 			codes: "QuorumLost PublisherGone MemberNotServing MemberNotServing MemberNotServing",
 		},
 		"a heartbeat that can't be read is not fresh": {
 			cluster: cluster(1, at(0, func(m *model.Member) { m.Heartbeat = model.Fact[time.Time]{} })),
-			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: state.QuorumIsUnknown, health: "?", codes: "QuorumUnknown PublisherGone NoLeaderKnown",
+			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: tally.QuorumIsUnknown, health: "?", codes: "QuorumUnknown PublisherGone NoLeaderKnown",
 		},
 		"a heartbeat that was never renewed is not fresh": {
 			cluster: cluster(1, at(0, func(m *model.Member) {
 				m.Heartbeat = model.Known(time.Time{}, model.SourceHeartbeat, time.Time{})
 			})),
-			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: state.QuorumIsUnknown, health: "?", codes: "QuorumUnknown PublisherGone NoLeaderKnown",
+			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: tally.QuorumIsUnknown, health: "?", codes: "QuorumUnknown PublisherGone NoLeaderKnown",
 		},
 		"files without a clock prove no freshness": {
 			cluster: cluster(3), unsure: true,
-			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: state.QuorumIsUnknown, health: "???",
+			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: tally.QuorumIsUnknown, health: "???",
 			codes: "QuorumUnknown PublisherGone PublisherGone PublisherGone NoLeaderKnown",
 		},
 		"nothing is published yet": {
 			cluster: cluster(3, at(0, neverPublished), at(1, neverPublished), at(2, neverPublished)),
-			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: state.QuorumIsUnknown, health: "???",
+			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: tally.QuorumIsUnknown, health: "???",
 			codes: "QuorumUnknown NeverPublished NeverPublished NeverPublished NoLeaderKnown",
 		},
 		"a learner is not a voter": {
 			cluster: cluster(3, at(2, inState("Starting", "Learner"))),
-			verdict: verdict.Degraded, reason: finding.MemberNotVoting, quorum: state.QuorumHeld, health: "HHS", leader: "main-0", codes: "MemberNotVoting",
+			verdict: verdict.Degraded, reason: finding.MemberNotVoting, quorum: tally.QuorumHeld, health: "HHS", leader: "main-0", codes: "MemberNotVoting",
 		},
 		"a learner does not make up for a voter that is down": {
 			cluster: cluster(3, at(1, notServing("NotAnswering")), at(2, inState("Starting", "Learner"))),
-			verdict: verdict.Unhealthy, reason: finding.QuorumLost, quorum: state.QuorumIsLost, health: "HUS", leader: "main-0",
+			verdict: verdict.Unhealthy, reason: finding.QuorumLost, quorum: tally.QuorumIsLost, health: "HUS", leader: "main-0",
 			codes: "QuorumLost MemberNotServing MemberNotVoting",
 		},
 		"scaling from one to three: the one voter's read takes a quorum": {
 			cluster: cluster(3, at(1, inState("Starting", "PendingLearner")), at(2, inState("New", ""))),
-			verdict: verdict.Degraded, reason: finding.MemberNotVoting, quorum: state.QuorumHeld, health: "HSU", leader: "main-0",
+			verdict: verdict.Degraded, reason: finding.MemberNotVoting, quorum: tally.QuorumHeld, health: "HSU", leader: "main-0",
 			codes: "MemberNotVoting MemberNotStarted",
 		},
 		"scaling from one to three, and one can't be judged": {
 			cluster: cluster(3, at(1, inState("Starting", "PendingLearner")), at(2, neverPublished)),
-			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: state.QuorumIsUnknown, health: "HS?", leader: "main-0",
+			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: tally.QuorumIsUnknown, health: "HS?", leader: "main-0",
 			codes: "QuorumUnknown MemberNotVoting NeverPublished",
 		},
 		"two of three have never started, and the third finds no leader": {
 			cluster: cluster(3, at(0, notServing("NoLeader")), at(1, inState("New", "")), at(2, inState("New", ""))),
-			verdict: verdict.Unhealthy, reason: finding.QuorumLost, quorum: state.QuorumIsLost, health: "UUU",
+			verdict: verdict.Unhealthy, reason: finding.QuorumLost, quorum: tally.QuorumIsLost, health: "UUU",
 			codes: "QuorumLost MemberNotStarted MemberNotStarted MemberNotServing NoLeaderKnown",
 		},
 		"a wanted member has no EtcdMember": {
 			cluster: cluster(3, func(c *model.Cluster) { c.Members = c.Members[:2] }),
-			verdict: verdict.Degraded, reason: finding.MembersMissing, quorum: state.QuorumHeld, health: "HHM", leader: "main-0", codes: "MembersMissing",
+			verdict: verdict.Degraded, reason: finding.MembersMissing, quorum: tally.QuorumHeld, health: "HHM", leader: "main-0", codes: "MembersMissing",
 		},
 		"two wanted members have no EtcdMember": {
 			cluster: cluster(3, func(c *model.Cluster) { c.Members = c.Members[:1] }),
-			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: state.QuorumIsUnknown, health: "HMM", leader: "main-0", codes: "QuorumUnknown MembersMissing",
+			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: tally.QuorumIsUnknown, health: "HMM", leader: "main-0", codes: "QuorumUnknown MembersMissing",
 		},
 		"there is an EtcdMember too many": {
 			cluster: cluster(3, func(c *model.Cluster) { c.Wanted.Value = 2 }),
-			verdict: verdict.Degraded, reason: finding.MembersSurplus, quorum: state.QuorumHeld, health: "HHH", leader: "main-0", codes: "MembersSurplus",
+			verdict: verdict.Degraded, reason: finding.MembersSurplus, quorum: tally.QuorumHeld, health: "HHH", leader: "main-0", codes: "MembersSurplus",
 		},
 		"how many are wanted is not known": {
 			cluster: cluster(3, func(c *model.Cluster) { c.Wanted = model.Fact[int]{} }),
-			verdict: verdict.Degraded, reason: finding.WantedMembersUnsure, quorum: state.QuorumHeld, health: "HHH", leader: "main-0", codes: "WantedMembersUnsure",
+			verdict: verdict.Degraded, reason: finding.WantedMembersUnsure, quorum: tally.QuorumHeld, health: "HHH", leader: "main-0", codes: "WantedMembersUnsure",
 		},
 		"how many are wanted is not known, and one of one does not answer": {
 			cluster: cluster(1, func(c *model.Cluster) { c.Wanted = model.Fact[int]{} }, at(0, notServing("NoLeader"))),
-			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: state.QuorumIsUnknown, health: "U", codes: "QuorumUnknown MemberNotServing WantedMembersUnsure NoLeaderKnown",
+			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: tally.QuorumIsUnknown, health: "U", codes: "QuorumUnknown MemberNotServing WantedMembersUnsure NoLeaderKnown",
 		},
 		"as many as are wanted, but the wrong ones": {
 			cluster: cluster(3, at(0, func(m *model.Member) { m.Name, m.Pod = "main-7", "main-7" })),
-			verdict: verdict.Degraded, reason: finding.MembersMissing, quorum: state.QuorumHeld, health: "MHHH", leader: "main-7", codes: "MembersMissing MembersSurplus",
+			verdict: verdict.Degraded, reason: finding.MembersMissing, quorum: tally.QuorumHeld, health: "MHHH", leader: "main-7", codes: "MembersMissing MembersSurplus",
 		},
 		"left over from before scaling in, and gone: they may have no vote": {
 			cluster: cluster(5, func(c *model.Cluster) { c.Wanted.Value = 3 }, at(2, notServing("NotAnswering")), at(3, notServing("NotAnswering")), at(4, notServing("NotAnswering"))),
-			verdict: verdict.Degraded, reason: finding.MemberNotServing, quorum: state.QuorumHeld, health: "HHUUU", leader: "main-0",
+			verdict: verdict.Degraded, reason: finding.MemberNotServing, quorum: tally.QuorumHeld, health: "HHUUU", leader: "main-0",
 			codes: "MemberNotServing MemberNotServing MemberNotServing MembersSurplus",
 		},
 		"two voters that validate their data before they start": {
 			cluster: cluster(3, at(1, inState("Initializing", "DBValidationFull")), at(2, inState("Initializing", "DBValidationFull"))),
-			verdict: verdict.Unhealthy, reason: finding.QuorumLost, quorum: state.QuorumIsLost, health: "HUU", leader: "main-0", codes: "QuorumLost MemberNotStarted MemberNotStarted",
+			verdict: verdict.Unhealthy, reason: finding.QuorumLost, quorum: tally.QuorumIsLost, health: "HUU", leader: "main-0", codes: "QuorumLost MemberNotStarted MemberNotStarted",
 		},
 		"a mistyped number of replicas": {
 			cluster: cluster(3, func(c *model.Cluster) { c.Wanted.Value = 2147483647 }),
-			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: state.QuorumIsUnknown, health: "HHH" + strings.Repeat("M", 15), leader: "main-0", codes: "QuorumUnknown MembersMissing",
+			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: tally.QuorumIsUnknown, health: "HHH" + strings.Repeat("M", 15), leader: "main-0", codes: "QuorumUnknown MembersMissing",
 		},
 		"a member without a heartbeat Lease": {
 			cluster: cluster(3, at(1, func(m *model.Member) { m.Heartbeat, m.NoHeartbeat = model.Fact[time.Time]{}, true })),
-			verdict: verdict.Degraded, reason: finding.PublisherGone, quorum: state.QuorumHeld, health: "H?H", leader: "main-0", codes: "PublisherGone",
+			verdict: verdict.Degraded, reason: finding.PublisherGone, quorum: tally.QuorumHeld, health: "H?H", leader: "main-0", codes: "PublisherGone",
 		},
 		"a heartbeat that is far in the future proves nothing": {
 			cluster: cluster(3, at(1, func(m *model.Member) {
 				m.Heartbeat = model.Known(now.Add(time.Hour), model.SourceHeartbeat, now)
 			})),
-			verdict: verdict.Degraded, reason: finding.PublisherGone, quorum: state.QuorumHeld, health: "H?H", leader: "main-0", codes: "PublisherGone",
+			verdict: verdict.Degraded, reason: finding.PublisherGone, quorum: tally.QuorumHeld, health: "H?H", leader: "main-0", codes: "PublisherGone",
 		},
 		"hibernated": {
 			cluster: cluster(3, func(c *model.Cluster) { c.Wanted.Value = 0 }, at(0, publisherGone), at(1, publisherGone), at(2, publisherGone)),
-			verdict: verdict.Hibernated, quorum: state.QuorumIsUnknown, health: "???",
+			verdict: verdict.Hibernated, quorum: tally.QuorumIsUnknown, health: "???",
 		},
 		"a split cluster": {
 			cluster: cluster(3, at(2, func(m *model.Member) { m.ClusterID = known("c2"); m.SubState = known("Leader") })),
-			verdict: verdict.Unhealthy, reason: finding.ClusterSplit, quorum: state.QuorumIsUnknown, health: "HHU", codes: "ClusterSplit SeveralLeaders",
+			verdict: verdict.Unhealthy, reason: finding.ClusterSplit, quorum: tally.QuorumIsUnknown, health: "HHU", codes: "ClusterSplit SeveralLeaders",
 		},
 		"a member that can't be judged proves no split": {
 			cluster: cluster(3, at(2, func(m *model.Member) { m.ClusterID = known("c2"); publisherGone(m) })),
-			verdict: verdict.Degraded, reason: finding.PublisherGone, quorum: state.QuorumHeld, health: "HH?", leader: "main-0", codes: "PublisherGone",
+			verdict: verdict.Degraded, reason: finding.PublisherGone, quorum: tally.QuorumHeld, health: "HH?", leader: "main-0", codes: "PublisherGone",
 		},
 		"two members with one ID": {
 			cluster: cluster(3, at(2, func(m *model.Member) { m.ID = known("a1") })),
-			verdict: verdict.Unhealthy, reason: finding.DuplicateMemberID, quorum: state.QuorumIsUnknown, health: "HHH", leader: "main-0", codes: "DuplicateMemberID",
+			verdict: verdict.Unhealthy, reason: finding.DuplicateMemberID, quorum: tally.QuorumIsUnknown, health: "HHH", leader: "main-0", codes: "DuplicateMemberID",
 		},
 		"a former leader that does not know better": {
 			cluster: cluster(3, at(1, func(m *model.Member) { m.SubState, m.RaftTerm = known("Leader"), known(int64(3)) })),
-			verdict: verdict.Healthy, quorum: state.QuorumHeld, health: "HHH", leader: "main-1", codes: "SeveralLeaders",
+			verdict: verdict.Healthy, quorum: tally.QuorumHeld, health: "HHH", leader: "main-1", codes: "SeveralLeaders",
 		},
 		"a new leader beside an outdated one": {
 			cluster: cluster(3, at(0, leadsFor(time.Hour)), at(1, leadsFor(time.Minute)), at(1, func(m *model.Member) { m.RaftTerm = known(int64(3)) })),
-			verdict: verdict.Healthy, quorum: state.QuorumHeld, health: "HHH", leader: "main-1", codes: "SeveralLeaders",
+			verdict: verdict.Healthy, quorum: tally.QuorumHeld, health: "HHH", leader: "main-1", codes: "SeveralLeaders",
 		},
 		"two lasting leaders": {
 			cluster: cluster(3, at(0, leadsFor(time.Hour)), at(1, leadsFor(10*time.Minute)), at(1, func(m *model.Member) { m.RaftTerm = known(int64(3)) })),
-			verdict: verdict.Unhealthy, reason: finding.ClusterSplit, quorum: state.QuorumIsUnknown, health: "HHH", codes: "ClusterSplit",
+			verdict: verdict.Unhealthy, reason: finding.ClusterSplit, quorum: tally.QuorumIsUnknown, health: "HHH", codes: "ClusterSplit",
 		},
 		"two leaders in one term": {
 			cluster: cluster(3, at(0, leadsFor(time.Minute)), at(1, leadsFor(time.Minute))),
-			verdict: verdict.Unhealthy, reason: finding.ClusterSplit, quorum: state.QuorumIsUnknown, health: "HHH", codes: "ClusterSplit",
+			verdict: verdict.Unhealthy, reason: finding.ClusterSplit, quorum: tally.QuorumIsUnknown, health: "HHH", codes: "ClusterSplit",
 		},
 		"alarm NOSPACE": {
 			cluster: cluster(3, at(1, func(m *model.Member) { m.Alarms = known([]string{"NOSPACE"}) })),
-			verdict: verdict.Degraded, reason: finding.AlarmRaised, quorum: state.QuorumHeld, health: "HHH", leader: "main-0", codes: "AlarmRaised",
+			verdict: verdict.Degraded, reason: finding.AlarmRaised, quorum: tally.QuorumHeld, health: "HHH", leader: "main-0", codes: "AlarmRaised",
 		},
 		"alarm NOSPACE comes before the nearly full database of an earlier member": {
 			cluster: cluster(3, at(0, func(m *model.Member) { m.DBSize = m.DBSizeQuota }), at(2, func(m *model.Member) { m.Alarms = known([]string{"NOSPACE"}) })),
-			verdict: verdict.Degraded, reason: finding.AlarmRaised, quorum: state.QuorumHeld, health: "HHH", leader: "main-0", codes: "AlarmRaised DatabaseNearQuota",
+			verdict: verdict.Degraded, reason: finding.AlarmRaised, quorum: tally.QuorumHeld, health: "HHH", leader: "main-0", codes: "AlarmRaised DatabaseNearQuota",
 		},
 		"alarm NOSPACE on all, as agents publish it: they vote all the same": {
 			cluster: cluster(3, at(0, alarmed), at(1, alarmed), at(2, alarmed)),
-			verdict: verdict.Degraded, reason: finding.AlarmRaised, quorum: state.QuorumHeld, health: "UUU", leader: "main-0", codes: "AlarmRaised AlarmRaised AlarmRaised",
+			verdict: verdict.Degraded, reason: finding.AlarmRaised, quorum: tally.QuorumHeld, health: "UUU", leader: "main-0", codes: "AlarmRaised AlarmRaised AlarmRaised",
 		},
 		"read-only volumes on two members that still serve": {
 			cluster: cluster(3, at(1, readOnly), at(2, readOnly)),
-			verdict: verdict.Degraded, reason: finding.DataVolumeReadOnly, quorum: state.QuorumHeld, health: "HUU", leader: "main-0", codes: "DataVolumeReadOnly DataVolumeReadOnly",
+			verdict: verdict.Degraded, reason: finding.DataVolumeReadOnly, quorum: tally.QuorumHeld, health: "HUU", leader: "main-0", codes: "DataVolumeReadOnly DataVolumeReadOnly",
 		},
 		"read-only volumes on two members whose publishers have gone": {
 			cluster: cluster(3, at(1, readOnly), at(2, readOnly), at(1, publisherGone), at(2, publisherGone)),
-			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: state.QuorumIsUnknown, health: "HUU", leader: "main-0",
+			verdict: verdict.Unknown, reason: finding.QuorumUnknown, quorum: tally.QuorumIsUnknown, health: "HUU", leader: "main-0",
 			codes: "QuorumUnknown DataVolumeReadOnly DataVolumeReadOnly PublisherGone PublisherGone",
 		},
 		"alarm CORRUPT": {
 			cluster: cluster(3, at(1, func(m *model.Member) { m.Alarms = known([]string{"CORRUPT"}) })),
-			verdict: verdict.Unhealthy, reason: finding.DataCorrupt, quorum: state.QuorumHeld, health: "HUH", leader: "main-0", codes: "DataCorrupt",
+			verdict: verdict.Unhealthy, reason: finding.DataCorrupt, quorum: tally.QuorumHeld, health: "HUH", leader: "main-0", codes: "DataCorrupt",
 		},
 		"condition DataCorrupt": {
 			cluster: cluster(3, at(1, func(m *model.Member) {
 				m.DataCorrupt = known(model.Condition{Status: "True", Message: "bbolt check failed"})
 			})),
-			verdict: verdict.Unhealthy, reason: finding.DataCorrupt, quorum: state.QuorumHeld, health: "HUH", leader: "main-0", codes: "DataCorrupt",
+			verdict: verdict.Unhealthy, reason: finding.DataCorrupt, quorum: tally.QuorumHeld, health: "HUH", leader: "main-0", codes: "DataCorrupt",
 		},
 		"a read-only volume": {
 			cluster: cluster(3, at(1, func(m *model.Member) { m.VolumeReadOnly = known(model.Condition{Status: "True"}) })),
-			verdict: verdict.Degraded, reason: finding.DataVolumeReadOnly, quorum: state.QuorumHeld, health: "HUH", leader: "main-0", codes: "DataVolumeReadOnly",
+			verdict: verdict.Degraded, reason: finding.DataVolumeReadOnly, quorum: tally.QuorumHeld, health: "HUH", leader: "main-0", codes: "DataVolumeReadOnly",
 		},
 		"the wrong volume": {
 			cluster: cluster(3, at(1, inState("New", "")), at(1, func(m *model.Member) { m.VolumeMismatch = known("vol-7") })),
-			verdict: verdict.Degraded, reason: finding.VolumeMismatch, quorum: state.QuorumHeld, health: "HUH", leader: "main-0", codes: "VolumeMismatch MemberNotStarted",
+			verdict: verdict.Degraded, reason: finding.VolumeMismatch, quorum: tally.QuorumHeld, health: "HUH", leader: "main-0", codes: "VolumeMismatch MemberNotStarted",
 		},
 		"a database near its quota": {
 			cluster: cluster(3, at(1, func(m *model.Member) { m.DBSize = known(int64(1700 << 20)) })),
-			verdict: verdict.Degraded, reason: finding.DatabaseNearQuota, quorum: state.QuorumHeld, health: "HHH", leader: "main-0", codes: "DatabaseNearQuota",
+			verdict: verdict.Degraded, reason: finding.DatabaseNearQuota, quorum: tally.QuorumHeld, health: "HHH", leader: "main-0", codes: "DatabaseNearQuota",
 		},
 		"a volume that is nearly full": {
 			cluster: cluster(3, at(1, func(m *model.Member) { m.Volume.Value.Available = 0 })),
-			verdict: verdict.Degraded, reason: finding.DataVolumeFull, quorum: state.QuorumHeld, health: "HHH", leader: "main-0", codes: "DataVolumeFull",
+			verdict: verdict.Degraded, reason: finding.DataVolumeFull, quorum: tally.QuorumHeld, health: "HHH", leader: "main-0", codes: "DataVolumeFull",
 		},
 		"mixed peer TLS": {
 			cluster: cluster(3, at(1, func(m *model.Member) { m.PeerTLS = known(false) })),
-			verdict: verdict.Degraded, reason: finding.PeerTLSMixed, quorum: state.QuorumHeld, health: "HHH", leader: "main-0", codes: "PeerTLSMixed",
+			verdict: verdict.Degraded, reason: finding.PeerTLSMixed, quorum: tally.QuorumHeld, health: "HHH", leader: "main-0", codes: "PeerTLSMixed",
 		},
 		"mixed versions": {
 			cluster: cluster(3, at(1, func(m *model.Member) { m.Version = known("3.6.16") })),
-			verdict: verdict.Healthy, quorum: state.QuorumHeld, health: "HHH", leader: "main-0", codes: "VersionsMixed",
+			verdict: verdict.Healthy, quorum: tally.QuorumHeld, health: "HHH", leader: "main-0", codes: "VersionsMixed",
 		},
 		"a clock that is ahead": {
 			cluster: cluster(3, at(1, func(m *model.Member) {
 				m.Heartbeat = model.Known(now.Add(30*time.Second), model.SourceHeartbeat, now)
 			})),
-			verdict: verdict.Healthy, quorum: state.QuorumHeld, health: "HHH", leader: "main-0", codes: "HeartbeatInFuture",
+			verdict: verdict.Healthy, quorum: tally.QuorumHeld, health: "HHH", leader: "main-0", codes: "HeartbeatInFuture",
 		},
 		"a state that this version does not know": {
 			cluster: cluster(3, at(1, func(m *model.Member) { m.State = known("Transcended") })),
-			verdict: verdict.Degraded, reason: finding.MemberNotServing, quorum: state.QuorumHeld, health: "H?H", leader: "main-0", codes: "MemberNotServing",
+			verdict: verdict.Degraded, reason: finding.MemberNotServing, quorum: tally.QuorumHeld, health: "H?H", leader: "main-0", codes: "MemberNotServing",
 		},
 		"Ready is missing": {
 			cluster: cluster(3, at(1, func(m *model.Member) { m.Ready = model.Fact[model.Condition]{} })),
-			verdict: verdict.Degraded, reason: finding.MemberNotServing, quorum: state.QuorumHeld, health: "H?H", leader: "main-0", codes: "MemberNotServing",
+			verdict: verdict.Degraded, reason: finding.MemberNotServing, quorum: tally.QuorumHeld, health: "H?H", leader: "main-0", codes: "MemberNotServing",
 		},
 		"PublisherLost by the controller's word": {
 			cluster: cluster(3, at(1, func(m *model.Member) {
 				m.Ready = known(model.Condition{Status: "Unknown", Reason: "PublisherLost"})
 			})),
-			verdict: verdict.Degraded, reason: finding.MemberNotServing, quorum: state.QuorumHeld, health: "H?H", leader: "main-0", codes: "MemberNotServing",
+			verdict: verdict.Degraded, reason: finding.MemberNotServing, quorum: tally.QuorumHeld, health: "H?H", leader: "main-0", codes: "MemberNotServing",
 		},
 		"something could not be read": {
 			cluster: cluster(3, func(c *model.Cluster) {
 				c.Problems = append(c.Problems, model.Problem{Subject: "EtcdMember default/main-1", Err: fmt.Errorf("status.dbSize is rubbish")})
 			}),
-			verdict: verdict.Healthy, quorum: state.QuorumHeld, health: "HHH", leader: "main-0", codes: "Unreadable",
+			verdict: verdict.Healthy, quorum: tally.QuorumHeld, health: "HHH", leader: "main-0", codes: "Unreadable",
 		},
 	}
 	for name, tc := range tests {
@@ -377,16 +377,16 @@ func TestVerdictClaimsNoMoreThanFactsProve(t *testing.T) {
 			if serving+down+unknown == 0 {
 				heldInAll = false
 			}
-			if r.Quorum.State == state.QuorumHeld && !heldInAll {
+			if r.Quorum.State == tally.QuorumHeld && !heldInAll {
 				t.Errorf("n=%d serving=%d down=%d unknown=%d: quorum is called held, and may be lost", n, serving, down, unknown)
 			}
-			if r.Quorum.State == state.QuorumIsLost && !lostInAll {
+			if r.Quorum.State == tally.QuorumIsLost && !lostInAll {
 				t.Errorf("n=%d serving=%d down=%d unknown=%d: quorum is called lost, and may be held", n, serving, down, unknown)
 			}
 			if r.Verdict == verdict.Healthy && serving != n {
 				t.Errorf("n=%d serving=%d down=%d unknown=%d: called healthy", n, serving, down, unknown)
 			}
-			if unknown == 0 && serving+down > 0 && r.Quorum.State == state.QuorumIsUnknown {
+			if unknown == 0 && serving+down > 0 && r.Quorum.State == tally.QuorumIsUnknown {
 				t.Errorf("n=%d serving=%d down=%d: everything is known, and quorum is called unknown", n, serving, down)
 			}
 		}
@@ -398,10 +398,10 @@ func glance(t *testing.T, r Report) (health, codes string) {
 	t.Helper()
 	var letters, found []string
 	for _, m := range r.Members {
-		letters = append(letters, map[state.Health]string{
-			state.Healthy: "H", state.Unhealthy: "U", state.Syncing: "S", state.Unknown: "?", state.Missing: "M", state.Stopped: "-", state.NotJudged: "N",
+		letters = append(letters, map[tally.Health]string{
+			tally.Healthy: "H", tally.Unhealthy: "U", tally.Syncing: "S", tally.Unknown: "?", tally.Missing: "M", tally.Stopped: "-", tally.NotJudged: "N",
 		}[m.Health])
-		if (m.Health == state.Healthy) != (m.Reason == "") {
+		if (m.Health == tally.Healthy) != (m.Reason == "") {
 			t.Errorf("%s is %s with reason %q: all but the healthy have one", m.Name, m.Health, m.Reason)
 		}
 	}

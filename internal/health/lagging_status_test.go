@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -27,10 +27,10 @@ func TestLaggingStatus(t *testing.T) {
 				return Judge(cluster(3, all(readyPod), at(1, noPod), at(2, lags), change), Options{Now: now})
 			}
 			r := judge(func(*model.Cluster) {})
-			check(t, "quorum", r.Quorum.State, state.QuorumIsUnknown)
+			check(t, "quorum", r.Quorum.State, tally.QuorumIsUnknown)
 			wantAdvice(t, r, "restore", "--live")
-			check(t, "quorum if the pod agrees with the status", judge(pod(2, unready(time.Hour))).Quorum.State, state.QuorumIsLost)
-			check(t, "quorum if no member serves", judge(at(0, notServing("NoLeader"))).Quorum.State, state.QuorumIsLost)
+			check(t, "quorum if the pod agrees with the status", judge(pod(2, unready(time.Hour))).Quorum.State, tally.QuorumIsLost)
+			check(t, "quorum if no member serves", judge(at(0, notServing("NoLeader"))).Quorum.State, tally.QuorumIsLost)
 		})
 	}
 }
@@ -40,5 +40,5 @@ func TestLaggingReadiness(t *testing.T) {
 		m.PodState = sidecar(0).PodState
 		m.PodState.Value.ReadySince = now.Add(-time.Hour)
 	}))
-	check(t, "quorum", Judge(c, Options{Now: now}).Quorum.State, state.QuorumIsLost)
+	check(t, "quorum", Judge(c, Options{Now: now}).Quorum.State, tally.QuorumIsLost)
 }

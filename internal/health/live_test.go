@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -372,11 +372,11 @@ func TestLiveQuorumClaimsNoMoreThanAnswersProve(t *testing.T) {
 			told := counts[0] + counts[1]
 			r := Judge(c, Options{Now: now})
 			switch condition := r.Quorum.State; {
-			case told > 0 && (condition == state.QuorumHeld) != (serving > 0):
+			case told > 0 && (condition == tally.QuorumHeld) != (serving > 0):
 				t.Errorf("n=%d %v: %s, and %d serve", n, counts, condition, serving)
-			case condition == state.QuorumIsLost && unreached >= n/2+1:
+			case condition == tally.QuorumIsLost && unreached >= n/2+1:
 				t.Errorf("n=%d %v: called lost, and those not reached are a quorum", n, counts)
-			case condition == state.QuorumHeld && serving == 0:
+			case condition == tally.QuorumHeld && serving == 0:
 				t.Errorf("n=%d %v: called held, and nobody serves", n, counts)
 			}
 			if r.Verdict == verdict.Healthy && serving != n {
@@ -400,7 +400,7 @@ func TestLivePending(t *testing.T) {
 			codes = append(codes, f.Code)
 		}
 	}
-	if !slices.Equal(codes, []finding.Code{finding.PodNotRunning}) || r.Members[1].Reason != "ErrImagePull" || r.Quorum.State != state.QuorumHeld {
+	if !slices.Equal(codes, []finding.Code{finding.PodNotRunning}) || r.Members[1].Reason != "ErrImagePull" || r.Quorum.State != tally.QuorumHeld {
 		t.Errorf("findings %v, reason %s, quorum %s; want that its image can't be pulled", codes, r.Members[1].Reason, r.Quorum.State)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -22,7 +22,7 @@ func worseThan(less, more health.Report) string {
 			return fmt.Sprintf("%s is no longer named\nbefore: %s\nafter: %s", cause, less.Message, more.Message)
 		}
 	}
-	if less.Quorum.State == state.QuorumIsUnknown && more.Quorum.State != less.Quorum.State {
+	if less.Quorum.State == tally.QuorumIsUnknown && more.Quorum.State != less.Quorum.State {
 		return "" // the cure depends on what has been settled
 	}
 	for _, effect := range []advice.Effect{advice.ChangesPods, advice.DiscardsData, advice.StartsCluster} {

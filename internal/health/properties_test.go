@@ -13,7 +13,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/source"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
@@ -220,7 +220,7 @@ func restoreWithQuorum(in input) (bool, string) {
 		onlyCompares := strings.Contains(f.Advice, "may have later writes") && !strings.Contains(f.Advice, "etcdmember restore")
 		return onlyCompares || keeps.MatchString(f.Advice) || f.Severity == finding.Critical && (f.Code == finding.ClaimYoung || strings.Contains(f.Message, "was lost when"))
 	})
-	return r.Quorum.State == state.QuorumHeld, advises(r, restores, finding.DataRestored)
+	return r.Quorum.State == tally.QuorumHeld, advises(r, restores, finding.DataRestored)
 }
 
 func restoreOfNothing(in input) (bool, string) {

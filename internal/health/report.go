@@ -7,7 +7,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -23,7 +23,7 @@ type Report struct {
 	Fault finding.Code
 	// Message explains the verdict. Line returns a shorter explanation.
 	Message string
-	Quorum  state.Quorum
+	Quorum  tally.Quorum
 	// Leader is the member that leads, according to the newest source. It is empty if the leader is unknown.
 	Leader string
 	// Members has all members of the cluster, including desired members that are missing.
@@ -57,7 +57,7 @@ func (r Report) Line(room int) string {
 type MemberReport struct {
 	model.Member
 
-	Health state.Health
+	Health tally.Health
 	// Reason is a word in CamelCase that explains Health. It is empty if the member is healthy.
 	Reason string
 	// Message explains Health in a sentence.
@@ -72,7 +72,7 @@ type MemberReport struct {
 	Backup model.Fact[time.Time]
 
 	// JudgeDrain needs these conclusions to count the remaining voters.
-	vote     state.Vote
+	vote     tally.Vote
 	isListed bool
 }
 

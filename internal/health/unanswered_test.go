@@ -7,8 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/drain"
-
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -133,7 +132,7 @@ func TestGoodNewsNeedsAnswer(t *testing.T) {
 				if !m.Live.Known() && m.Pod != "" {
 					t.Errorf("the report lacks the response of %s", m.Name)
 				}
-				if m.Health == state.Healthy && !m.Live.Value.Serves {
+				if m.Health == tally.Healthy && !m.Live.Value.Serves {
 					t.Errorf("%s is Healthy without an answer", m.Name)
 				}
 			}

@@ -15,7 +15,7 @@ import (
 	"k8s.io/klog/v2"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
-	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/installscope"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/bootstrap"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
@@ -24,17 +24,17 @@ import (
 
 // A host is another operator, such as etcd-druid, in which the controller runs.
 
-var forgetHost = advice.Kubectl("delete configmap", embedded.Name).In(embedded.Namespace)
+var forgetHost = advice.Kubectl("delete configmap", installscope.Name).In(installscope.Namespace)
 
 // findHost returns the record of a controller inside a host. The result is nil if the record is missing or unreadable, because a read error
 // must not stop any command.
-func findHost(ctx context.Context, client dynamic.Interface) *embedded.Record {
+func findHost(ctx context.Context, client dynamic.Interface) *installscope.Record {
 	// The role for installers has the verb list for ConfigMaps, but not the verb get.
-	list, err := client.Resource(bootstrap.ConfigMapResource).Namespace(embedded.Namespace).List(ctx, metav1.ListOptions{FieldSelector: "metadata.name=" + embedded.Name})
-	var r *embedded.Record
+	list, err := client.Resource(bootstrap.ConfigMapResource).Namespace(installscope.Namespace).List(ctx, metav1.ListOptions{FieldSelector: "metadata.name=" + installscope.Name})
+	var r *installscope.Record
 	if err == nil && len(list.Items) > 0 {
 		data, _, _ := unstructured.NestedStringMap(list.Items[0].Object, "data")
-		r, err = embedded.Parse(data)
+		r, err = installscope.Parse(data)
 	}
 	if err != nil {
 		klog.V(2).InfoS("Can't tell whether the controller runs inside another operator", "err", err)
@@ -42,7 +42,7 @@ func findHost(ctx context.Context, client dynamic.Interface) *embedded.Record {
 	return r
 }
 
-func hostedController(r *embedded.Record) *Controller {
+func hostedController(r *installscope.Record) *Controller {
 	c := &Controller{
 		Host: r.Host(), Namespace: r.Namespace, ServiceAccount: r.ServiceAccount, AgentImage: r.AgentImage, AgentPullSecret: r.AgentPullSecret,
 		SchemaVersion: r.SchemaVersion,
@@ -59,7 +59,7 @@ func hostedController(r *embedded.Record) *Controller {
 	return c
 }
 
-func describeHost(r *embedded.Record) string {
+func describeHost(r *installscope.Record) string {
 	if r.Runs(time.Now()) {
 		return "the controller runs inside " + r.Host()
 	}
@@ -80,7 +80,7 @@ func (o *Installer) checkHost(ctx context.Context) error {
 	return nil
 }
 
-func twoControllers(r *embedded.Record) string {
+func twoControllers(r *installscope.Record) string {
 	return fmt.Sprintf("a second controller runs inside %s. Turn that controller off, or remove %s with '%s'", r.Host(), manifests.ControllerName, advice.Plugin("uninstall"))
 }
 
@@ -98,7 +98,7 @@ func (o *Uninstaller) deleteHostRecord(ctx context.Context, in *installation) {
 	if in.host == nil {
 		return
 	}
-	err := o.Client.Resource(bootstrap.ConfigMapResource).Namespace(embedded.Namespace).Delete(ctx, embedded.Name, metav1.DeleteOptions{})
+	err := o.Client.Resource(bootstrap.ConfigMapResource).Namespace(installscope.Namespace).Delete(ctx, installscope.Name, metav1.DeleteOptions{})
 	if err != nil && !apierrors.IsNotFound(err) {
 		o.Report.Printf("warning: the record of the controller inside %s could not be deleted (%v). Delete the record with '%s'", in.host.Host(), err, forgetHost)
 	}

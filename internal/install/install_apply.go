@@ -15,9 +15,9 @@ import (
 	"k8s.io/client-go/dynamic"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/installscope"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/limit"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -195,10 +195,10 @@ func deleteObject(ctx context.Context, c dynamic.Interface, obj *unstructured.Un
 	err = objects.Delete(ctx, obj.GetName(), metav1.DeleteOptions{
 		Preconditions: &metav1.Preconditions{UID: &uid}, PropagationPolicy: &background, DryRun: dry.Options(),
 	})
-	mayBeHeld := kind.Kind == "RoleBinding" && obj.GetName() == limit.Binding
+	mayBeHeld := kind.Kind == "RoleBinding" && obj.GetName() == installscope.Binding
 	if err == nil && mayBeHeld && dry == kubeapi.DryRunNone {
 		// No task needs the RoleBinding any more, and the controller may be unable to remove its finalizer.
-		patch := fmt.Appendf(nil, `{"metadata":{"$deleteFromPrimitiveList/finalizers":[%q]}}`, limit.Finalizer)
+		patch := fmt.Appendf(nil, `{"metadata":{"$deleteFromPrimitiveList/finalizers":[%q]}}`, installscope.Finalizer)
 		_, err = objects.Patch(ctx, obj.GetName(), types.StrategicMergePatchType, patch, metav1.PatchOptions{FieldManager: v1alpha1.FieldManagerCLI})
 	}
 	switch {

@@ -12,9 +12,9 @@ import (
 	"k8s.io/client-go/dynamic"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/installscope"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/limit"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 )
 
@@ -249,7 +249,7 @@ func listInstalled(ctx context.Context, c dynamic.Interface, kind manifests.Kind
 	all, err := listPartOf(ctx, c, kind, metav1.NamespaceAll)
 	if apierrors.IsForbidden(err) {
 		// Only a limited installation needs this permission.
-		if role, _ := find(ctx, c, newObject("rbac.authorization.k8s.io/v1", "ClusterRole", "", limit.Binding)); role == nil {
+		if role, _ := find(ctx, c, newObject("rbac.authorization.k8s.io/v1", "ClusterRole", "", installscope.Binding)); role == nil {
 			return listPartOf(ctx, c, kind, namespace)
 		}
 	}

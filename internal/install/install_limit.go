@@ -11,9 +11,9 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/installscope"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/limit"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -25,7 +25,7 @@ func (o *Installer) Limit() []string {
 	switch {
 	case len(o.Namespaces) == 0:
 		return o.installedLimit
-	case o.Namespaces[0] == limit.All:
+	case o.Namespaces[0] == installscope.All:
 		return nil
 	default:
 		return o.Namespaces
@@ -41,13 +41,13 @@ func (o *Installer) changesLimit() bool { return !slices.Equal(o.Limit(), o.inst
 
 // readLimit reads the limit of the existing installation, and refuses a request that would limit only some parts.
 func (o *Installer) readLimit(ctx context.Context) error {
-	role, err := find(ctx, o.Client, newObject("rbac.authorization.k8s.io/v1", "ClusterRole", "", limit.Binding))
+	role, err := find(ctx, o.Client, newObject("rbac.authorization.k8s.io/v1", "ClusterRole", "", installscope.Binding))
 	if err != nil && !apierrors.IsForbidden(err) { // checkLimitIsKept protects a limit that the user may not read.
 		return err
 	}
 	o.installedLimit = nil
 	if role != nil {
-		o.installedLimit = strings.FieldsFunc(role.GetAnnotations()[limit.Annotation], func(r rune) bool { return r == ',' })
+		o.installedLimit = strings.FieldsFunc(role.GetAnnotations()[installscope.Annotation], func(r rune) bool { return r == ',' })
 	}
 	for _, part := range []manifests.Part{manifests.Roles, manifests.Policies, manifests.Controller} {
 		if o.changesLimit() && !slices.Contains(o.Parts, part) {
@@ -57,7 +57,7 @@ func (o *Installer) readLimit(ctx context.Context) error {
 	if len(o.Limit()) == 0 {
 		return nil
 	}
-	if slices.ContainsFunc(o.Pod.Args, func(arg string) bool { return strings.HasPrefix(arg+"=", limit.Flag) }) {
+	if slices.ContainsFunc(o.Pod.Args, func(arg string) bool { return strings.HasPrefix(arg+"=", installscope.Flag) }) {
 		return fmt.Errorf("the installation is limited to %s, so --controller-args must not set --namespaces. Use the flag --namespaces of this command",
 			strings.Join(o.Limit(), ","))
 	}
@@ -78,7 +78,7 @@ func (o *Installer) checkLimitIsKept() error {
 		return nil
 	}
 	return failure.Refusef("the installation is limited to namespaces, but the list in ClusterRole %s is missing or cannot be read, so nothing was changed. "+
-		"Pass the list with --namespaces, or pass --namespaces='%s' to remove the limit", limit.Binding, limit.All)
+		"Pass the list with --namespaces, or pass --namespaces='%s' to remove the limit", installscope.Binding, installscope.All)
 }
 
 // skipUnavailableBindings leaves out the RoleBindings that cannot be written at the moment. One missing namespace must not prevent an upgrade.
@@ -119,9 +119,9 @@ func (o *Installer) whyNotBindable(ctx context.Context, name string) (string, er
 		o.Report.Printf("warning: namespace %s has no label that enforces a Pod Security level, so the controller could create a pod there that controls "+
 			"its node. If the namespace's pods allow that, run %s", name, advice.Kubectl("label --overwrite namespace", name).Set(labelPodSecurity, "baseline").Quoted())
 	}
-	binding, err := find(ctx, o.Client, newObject("rbac.authorization.k8s.io/v1", "RoleBinding", name, limit.Binding))
+	binding, err := find(ctx, o.Client, newObject("rbac.authorization.k8s.io/v1", "RoleBinding", name, installscope.Binding))
 	if isDeleting(binding) {
-		return fmt.Sprintf("RoleBinding %s in namespace %s is being deleted. Wait until the tasks in that namespace have ended", limit.Binding, name), nil
+		return fmt.Sprintf("RoleBinding %s in namespace %s is being deleted. Wait until the tasks in that namespace have ended", installscope.Binding, name), nil
 	}
 	return "", err
 }

@@ -12,9 +12,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/installscope"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/limit"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -47,7 +47,7 @@ func (o *Installer) checkTasksOutside(ctx context.Context, outcome string) error
 	}
 	slices.Sort(needed)
 	return failure.Refusef("%s, because the controller is still needed for %s. Wait until the tasks have ended, which %s shows. Until then, use %s",
-		outcome, describeObjects(outside), advice.Plugin("rollout history -A").Quoted(), limit.Flag+strings.Join(slices.Compact(needed), ","))
+		outcome, describeObjects(outside), advice.Plugin("rollout history -A").Quoted(), installscope.Flag+strings.Join(slices.Compact(needed), ","))
 }
 
 // checkSchedules refuses to add a namespace in which a workload has a defragmentation schedule. The policy for schedules did not apply there, so

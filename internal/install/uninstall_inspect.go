@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/installscope"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
@@ -32,7 +32,7 @@ type installation struct {
 	namespace *unstructured.Unstructured
 	usedBy    string
 	// host is the record of a controller inside another operator, or nil if there is none.
-	host *embedded.Record
+	host *installscope.Record
 	// members and tasks are all EtcdMembers and EtcdMemberTasks.
 	members, tasks []unstructured.Unstructured
 	// unfinished are the tasks that have not ended. finalizing are other objects that a task's finalizer still keeps.

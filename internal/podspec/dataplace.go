@@ -45,6 +45,15 @@ func DataPlace(running *Pod, next Pod) model.DataPlace {
 	return model.DataPlace{}
 }
 
+// DescribeMove says where a running pod has its data on a PVC, if the replacement pod would look elsewhere. Otherwise it returns an empty string.
+func DescribeMove(running, next Pod) string {
+	before := storageOf(running, "pod "+next.Name)
+	if before.describeOutsidePVCs() != "" {
+		return ""
+	}
+	return before.movedTo(storageOf(next, ""))
+}
+
 // DatabaseDir returns the directory of a pod's database, as a path on its volume. It returns the volume's root if the directory of the
 // database or of the WAL is unknown.
 func DatabaseDir(p Pod) string {

@@ -25,7 +25,7 @@
 // These packages do no I/O. Each package imports only packages that follow it in the list.
 //
 //	decide        the next step, with one file for each phase
-//	precondition  what must hold before a step, listed in one file
+//	restorecheck  what must hold before a step, listed in one file
 //	statement     the statement, and other text for the user
 //	choice        whether the source needs consent, and which other copies the user can choose
 //	restart       whether the members can start with their old data

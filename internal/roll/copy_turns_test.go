@@ -8,7 +8,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/volumecopy"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/copying"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -82,7 +82,7 @@ func TestMinorityCopiesWhileWritesAreSlow(t *testing.T) {
 
 func describeOrders(v *view.View, areWritesSlow bool) string {
 	var orders []string
-	for _, o := range volumecopy.Steer(procedure.NewState(v), areWritesSlow) {
+	for _, o := range copying.Steer(procedure.NewState(v), areWritesSlow) {
 		orders = append(orders, fmt.Sprint(o.Member, "=", strings.TrimPrefix(string(o.Turn), "turn:")))
 	}
 	return strings.Join(orders, " ")

@@ -18,10 +18,10 @@
 //
 //   - builder builds the View, and plan simulates a task.
 //   - engine has the sequence that all procedures share.
-//   - procedure chooses the procedure, and has a package for each.
-//   - cleanup, workload, restart and volumes have the steps that procedures share.
+//   - procedure chooses the procedure, and has a file or a package for each.
+//   - cleanup, workload and storage have the steps that procedures share.
 //   - precondition has the lists of preconditions.
 //   - repair names the repair for a wait that needs a person.
-//   - state has the interface of a procedure, and the queries about the cluster.
-//   - decision, member, view, step, effect and etcdversion have the basic types and queries.
+//   - state has the interface and the effects of a procedure, and the queries about the cluster.
+//   - decision, member, view and step have the basic types and queries.
 package roll

@@ -74,23 +74,6 @@ func printPlan(v view.View) string {
 	return b.String()
 }
 
-// TestNotesNameTheMethod: the command of a plan names the method only if that is a copy.
-func TestNotesNameTheMethod(t *testing.T) {
-	notesFor := func(storage view.Storage, matches bool) []string {
-		members := []view.Member{{Task: true, Claims: []view.Claim{{UID: "claim-0", Right: matches}}}}
-		return plan.Notes(view.View{Task: view.Task{Type: view.RollVolumes}, Storage: storage, Members: members})
-	}
-	if notes := notesFor(view.Storage{Expand: true}, true); len(notes) != 0 {
-		t.Errorf("the notes are %q, although no volume changes", notes)
-	}
-	for want, storage := range map[string]view.Storage{"the method is rejoin": {}, "enlarged in place": {Expand: true}} {
-		notes := notesFor(storage, false)
-		if len(notes) != 1 || !strings.Contains(notes[0], want) {
-			t.Errorf("the notes are %q, want one with %q", notes, want)
-		}
-	}
-}
-
 // shape reads a case. Each line is a subject and words about it, word or word=value, where _ in a value stands for a space; # begins
 // a comment.
 func shape(input string) (view.View, error) {

@@ -7,31 +7,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/builder"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/etcdversion"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
-
-func TestVersionOfImage(t *testing.T) {
-	for image, want := range map[string]string{
-		"registry.k8s.io/etcd:3.6.12-0":             "3.6.12",
-		"gcr.io/etcd-development/etcd:v3.5.32":      "3.5.32",
-		"localhost:5000/etcd:v3.7.3-arm64":          "3.7.3",
-		"bitnami/etcd:3.6.4-debian-12-r1@sha256:0a": "3.6.4",
-		"etcd:3.7":              "",
-		"etcd:3.7.3.1":          "",
-		"etcd:latest":           "",
-		"etcd@sha256:0a":        "",
-		"host:3.7.3/etcd":       "",
-		"host:3.7.3/etcd:other": "",
-		"":                      "",
-	} {
-		if got := etcdversion.OfImage(image); got != want {
-			t.Errorf("%q: %q, want %q", image, got, want)
-		}
-	}
-}
 
 // TestOnlyMemberDoesNotStart: an abort would wait for ever, so the task names the way back.
 func TestOnlyMemberDoesNotStart(t *testing.T) {

@@ -10,7 +10,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/expansion"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -171,7 +170,7 @@ func TestSilentResizerIsReported(t *testing.T) {
 		claim.AttributesClass, claim.Resizing = "fast", c.resizing
 		v := builder.NewView(o.c, o.w, o.t, now)
 		v.Members[1].Record.LastStepAt = now.Add(-c.waited)
-		if d := (expansion.Procedure{}).Advance(procedure.NewState(&v), &v.Members[1]); !strings.Contains(d.Message, c.want) {
+		if d := (procedure.Expansion{}).Advance(procedure.NewState(&v), &v.Members[1]); !strings.Contains(d.Message, c.want) {
 			t.Errorf("%s: got %+v, want %q", name, d, c.want)
 		}
 	}

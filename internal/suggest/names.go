@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/podname"
 )
 
 // maxNames limits the names in one sentence.
@@ -62,7 +62,7 @@ func (g Guide) forUnknownName(e *failure.NameError) []Hint {
 
 // nearMembers corrects the cluster's name within the name of a member.
 func (g Guide) nearMembers(name string) (names []string) {
-	if typed := podname.TrimOrdinal(name); typed != name {
+	if typed := podspec.TrimOrdinal(name); typed != name {
 		for _, cluster := range mistyped(typed, g.Lookup.Clusters()) {
 			names = append(names, cluster+name[len(typed):])
 		}
@@ -76,8 +76,8 @@ func (g Guide) forOtherNamespace(e *failure.NameError, namespaceExists bool) []H
 	isFirst := len(g.Args) > 0 && (g.Args[0] == e.Name || strings.HasSuffix(g.Args[0], "/"+e.Name))
 	var homes []string
 	if isFirst && (e.Noun == failure.Cluster || e.Noun == failure.Member) {
-		if homes = g.Lookup.NamespacesOf(cluster); len(homes) == 0 && podname.TrimOrdinal(cluster) != cluster {
-			cluster = podname.TrimOrdinal(cluster)
+		if homes = g.Lookup.NamespacesOf(cluster); len(homes) == 0 && podspec.TrimOrdinal(cluster) != cluster {
+			cluster = podspec.TrimOrdinal(cluster)
 			homes = g.Lookup.NamespacesOf(cluster)
 		}
 	}

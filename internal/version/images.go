@@ -1,10 +1,6 @@
 package version
 
-import (
-	"regexp"
-
-	"github.com/etcdmember/kubectl-etcdmember/internal/version/publisher"
-)
+import "regexp"
 
 // These are the image repositories of the default owner. A release of another owner has other images.
 const (
@@ -20,7 +16,7 @@ func AgentImage() string {
 	if !IsRelease(Version) {
 		return ""
 	}
-	return publisher.ImageRepository("agent") + ":" + Version
+	return ImageRepository("agent") + ":" + Version
 }
 
 // IsRelease reports whether a version is released, so that its images are published.

@@ -51,6 +51,8 @@ type NextPod struct {
 	// not exist.
 	Denied  string
 	Missing []string
+	// MovedData says where the running pod has its data on a PVC, if the replacement pod would look elsewhere.
+	MovedData string
 	// NoNode says why no node fits the replacement pod of a member that the user would stop. Only doctor sets this field.
 	NoNode string
 	// Unchecked lists what could not be checked, usually because of a missing permission.

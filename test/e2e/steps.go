@@ -8,7 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/budgets"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/canary"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/druid"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/facts"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/gather"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/measure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/memberpods"
@@ -24,7 +24,7 @@ type Steps struct {
 	Budgets   *budgets.Client
 	Canary    *canary.Client
 	Druid     *druid.Client
-	Facts     *facts.Client
+	Facts     *gather.Client
 	Measure   *measure.Client
 	Mover     *mover.Client
 	Pods      *memberpods.Client
@@ -39,7 +39,7 @@ func NewSteps(t *testing.T, cfg *rest.Config, agentImage string) *Steps {
 	t.Helper()
 	api := MustGet[*kubeclient.Clients](t)(kubeclient.New(cfg))
 	return &Steps{
-		Budgets: budgets.New(api), Canary: canary.New(api), Druid: druid.New(api), Facts: facts.New(api), Measure: measure.New(api, agentImage),
+		Budgets: budgets.New(api), Canary: canary.New(api), Druid: druid.New(api), Facts: gather.New(api), Measure: measure.New(api, agentImage),
 		Mover: mover.New(api, agentImage), Pods: memberpods.New(api), Preflight: preflight.New(api, agentImage),
 		Restore: restorepods.New(api, agentImage), Sets: statefulset.New(api), Volumes: volumes.New(api),
 	}

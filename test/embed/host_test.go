@@ -33,7 +33,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	installer "github.com/etcdmember/kubectl-etcdmember/internal/install"
-	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/installscope"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/controller"
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
@@ -98,7 +98,7 @@ func TestHost(t *testing.T) {
 	stop()
 
 	// The way out that the refusals name. An operator of an earlier release has no record either.
-	record := &corev1.ConfigMap{Namespace: embedded.Namespace, Name: embedded.Name}
+	record := &corev1.ConfigMap{Namespace: installscope.Namespace, Name: installscope.Name}
 	s.must(s.admin.Delete(t.Context(), record))
 	s.plugin(0, "uninstall --all --dry-run=client", "warning: ServiceAccount etcd-druid in namespace garden has the controller's role")
 	s.plugin(0, installAll+" -n default")
@@ -110,7 +110,7 @@ func TestHost(t *testing.T) {
 
 	record.ResourceVersion = ""
 	var err error
-	record.Data, err = (&embedded.Record{Namespace: "garden", ServiceAccount: "etcd-druid", RenewTime: time.Now().Add(-time.Hour)}).Data()
+	record.Data, err = (&installscope.Record{Namespace: "garden", ServiceAccount: "etcd-druid", RenewTime: time.Now().Add(-time.Hour)}).Data()
 	s.must(err)
 	s.must(s.admin.Update(t.Context(), record))
 	s.plugin(3, installAll, insideDruid+" was last seen")

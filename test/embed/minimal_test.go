@@ -11,7 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/installscope"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/controller"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/members"
@@ -73,15 +73,15 @@ func (s *seed) wantConditions(member string, want ...string) {
 }
 
 // takeRecord waits for the operator's record, stops the operator, and deletes the record. It returns the record without its time.
-func (s *seed) takeRecord(stop func()) embedded.Record {
+func (s *seed) takeRecord(stop func()) installscope.Record {
 	s.Helper()
 	object := &corev1.ConfigMap{}
 	until(s.T, func(ctx context.Context) error {
-		return s.admin.Get(ctx, client.ObjectKey{Namespace: embedded.Namespace, Name: embedded.Name}, object)
+		return s.admin.Get(ctx, client.ObjectKey{Namespace: installscope.Namespace, Name: installscope.Name}, object)
 	})
 	stop()
 	s.must(s.admin.Delete(s.Context(), object))
-	record, err := embedded.Parse(object.Data)
+	record, err := installscope.Parse(object.Data)
 	s.must(err)
 	record.RenewTime = time.Time{}
 	return *record

@@ -92,7 +92,7 @@ var blindSpots = []blindSpot{
 		nil, nil, nil,
 		"a template whose pods could not start, while the old pods run",
 		"all",
-		"`doctor` [tries a new pod](../findings/NextPodFails.md) only before it advises a stop.",
+		"`doctor` tries a new pod (finding NextPodFails) only before it advises a stop or a scale-up.",
 	},
 }
 

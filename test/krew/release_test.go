@@ -13,7 +13,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/version/publisher"
+	"github.com/etcdmember/kubectl-etcdmember/internal/version"
 )
 
 // goreleaser has the parts of .goreleaser.yaml that must agree with other files.
@@ -139,9 +139,9 @@ func TestReleaseNames(t *testing.T) {
 
 // TestOtherOwner checks that the Makefile and the programs derive the same images from the repository that builds them.
 func TestOtherOwner(t *testing.T) {
-	defer func(repository string) { publisher.Repository = repository }(publisher.Repository)
-	publisher.Repository = "Some-Team/etcd-tool"
-	t.Setenv("GITHUB_REPOSITORY", publisher.Repository)
+	defer func(repository string) { version.Repository = repository }(version.Repository)
+	version.Repository = "Some-Team/etcd-tool"
+	t.Setenv("GITHUB_REPOSITORY", version.Repository)
 	show := `show: ; @echo '$(LDFLAGS)'; $(FOR_OWNER) .krew.yaml config/chart/Chart.yaml config/chart/values.yaml`
 	cmd := exec.Command("make", "-C", "../..", "-f", "Makefile", "-f", "-", "show")
 	cmd.Stdin = strings.NewReader(show)
@@ -150,12 +150,12 @@ func TestOtherOwner(t *testing.T) {
 		t.Fatalf("%v: %s", err, out)
 	}
 	for text, want := range map[string]bool{
-		"publisher.Repository=Some-Team/etcd-tool ":              true,
-		"https://github.com/Some-Team/etcd-tool/releases/":       true,
-		"repository: ghcr.io/some-team/agent":                    true,
-		"repository: " + publisher.ImageRepository("controller"): true,
-		"https://github.com/etcdmember":                          false,
-		"ghcr.io/etcdmember":                                     false,
+		"publisher.Repository=Some-Team/etcd-tool ":            true,
+		"https://github.com/Some-Team/etcd-tool/releases/":     true,
+		"repository: ghcr.io/some-team/agent":                  true,
+		"repository: " + version.ImageRepository("controller"): true,
+		"https://github.com/etcdmember":                        false,
+		"ghcr.io/etcdmember":                                   false,
 	} {
 		if strings.Contains(string(out), text) != want {
 			t.Errorf("the release contains %q: got %t, want %t", text, !want, want)

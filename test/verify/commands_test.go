@@ -14,7 +14,7 @@ import (
 )
 
 // helpFields have a command's help, which is for no cluster in particular.
-var helpFields = []string{"Long", "long", "Example", "example", "planSample"}
+var helpFields = []string{"Long", "long", "Example", "example", "PlanSample"}
 
 // assembled matches the pieces of a command that is put together by hand.
 var assembled = regexp.MustCompile(`kubectl (etcdmember )?(%|$)|etcd[cu]tl [a-z]+ [a-z]+ %`)

@@ -17,25 +17,28 @@ type decider struct {
 var deciders = []decider{
 	{
 		dir: "internal/roll",
-		layers: `effect step etcdversion view member decision state volumes repair precondition workload restart cleanup
-			procedure/archive procedure/defragmentation procedure/expansion procedure/leader procedure/pods procedure/rejoin procedure/replacement
-			procedure/upgrade procedure/volumecopy procedure engine plan builder`,
-		shared: []string{"internal/estimate", "internal/safety/membership", "internal/util/plural", "internal/safety", "pkg/apis", "pkg/model", "internal/api/task"},
+		layers: `step view member decision state storage repair precondition workload cleanup procedure/archive procedure/defragmentation
+			procedure/rejoin procedure/replacement procedure/upgrade procedure/copying procedure engine plan builder`,
+		shared: []string{"internal/estimate", "internal/safety/memberchange", "internal/util/plural", "internal/safety", "pkg/apis", "pkg/model", "internal/api/task"},
 	},
 	{
 		dir:    "internal/restore",
-		layers: "datasource newcluster loss restart choice statement precondition decide",
+		layers: "datasource newcluster loss restart choice statement restorecheck decide",
 		shared: []string{"internal/estimate", "internal/util/plural", "internal/restore", "internal/safety", "pkg/apis", "pkg/model", "internal/roll"},
 	},
 	{
 		dir:    "internal/health",
-		layers: "manual phrase state facts diagnosis remedy finding members membership checks quorum revise verdict drain",
+		layers: "manual phrase tally facts diagnosis remedy finding memberhealth membership checks quorum revise verdict drain",
 		shared: []string{
 			"internal/logs", "internal/util/plural", "internal/podspec/distribution", "internal/roll", "internal/safety",
 			"pkg/apis", "pkg/model",
 		},
 	},
 }
+
+// The packages below internal/cli form layers too, but they do I/O.
+const cliLayers = `collect invocation sharedflags printing reading following taskcmd rescuecmd reportcmd restorecmd backupcmd archivecmd actioncmd
+	campaigncmd installcmd`
 
 // importRules says what one package may import directly, and what the package must not link.
 type importRules struct {
@@ -56,6 +59,15 @@ func findImportRules(name string) (rules importRules, isListed bool) {
 			}
 			return importRules{allows, []string{"k8s.io/client-go", "go.etcd.io/etcd/client"}}, true
 		}
+	}
+	layers := strings.Fields(cliLayers)
+	if i := slices.Index(layers, strings.TrimPrefix(name, "internal/cli/")); i > 0 {
+		return importRules{allows: func(imported string) bool {
+			if layer, isSibling := strings.CutPrefix(imported, "internal/cli/"); isSibling {
+				return slices.Contains(layers[:i], layer)
+			}
+			return !matches(imported, []string{"internal/controller", "internal/agent"}) || imported == "internal/agent/quarantine"
+		}}, true
 	}
 	allowed, isListed := mayImport[name]
 	return importRules{func(imported string) bool { return matches(imported, allowed) }, mayNotDepend[name]}, isListed

@@ -23,7 +23,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 	"github.com/google/go-containerregistry/pkg/v1/types"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/version/publisher"
+	"github.com/etcdmember/kubectl-etcdmember/internal/version"
 )
 
 // NonRoot is the default user ID and group ID of the images.
@@ -51,7 +51,7 @@ func Single(ref, name, path string) Spec {
 
 // Labels say what an image was built from, as the OCI image specification does.
 func Labels(tag, commit string) map[string]string {
-	labels := map[string]string{"org.opencontainers.image.source": "https://github.com/" + publisher.Repository}
+	labels := map[string]string{"org.opencontainers.image.source": "https://github.com/" + version.Repository}
 	for label, value := range map[string]string{"version": tag, "revision": commit} {
 		if value != "" {
 			labels["org.opencontainers.image."+label] = value

@@ -51,7 +51,7 @@ mutants:
   - {package: ./internal/health, run: '^TestSplitKeepsSurvivors$'}
 - rule: 19
   description: a change of the pod template is advised although the rolling update would break quorum
-  file: internal/health/members/pending_pod.go
+  file: internal/health/memberhealth/pending_pod.go
   old: 'if r.mayChangeTemplate {'
   new: 'if r.mayChangeTemplate && false {'
   tests:
@@ -80,8 +80,8 @@ mutants:
 - rule: 19
   description: a task hides the repair although quorum is lost
   file: internal/health/revise/conditions.go
-  old: 'state.QuorumIsLost && rv.Size() > 1'
-  new: 'state.QuorumIsLost && false'
+  old: 'tally.QuorumIsLost && rv.Size() > 1'
+  new: 'tally.QuorumIsLost && false'
   tests:
   - {package: ./internal/health, run: '^TestAdviceProperties$/^a_task_that_cannot_continue'}
 - rule: 27
@@ -107,7 +107,7 @@ mutants:
   - {package: ./internal/health, run: '^TestNeedsQuery$'}
 - rule: 27
   description: a read counts as an answer without /health
-  file: internal/health/members/access_denied.go
+  file: internal/health/memberhealth/access_denied.go
   old: 'case ev.NeedsAnswer && m.Alarms.Source != model.SourceLive:'
   new: 'case false:'
   tests:

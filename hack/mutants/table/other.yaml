@@ -16,14 +16,14 @@ mutants:
   - {package: ./internal/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1
   description: one healthy voter too few is enough
-  file: internal/safety/membership/voter.go
+  file: internal/safety/memberchange/voter.go
   old: 'healthyOthers >='
   new: 'healthyOthers+1 >='
   tests:
   - {package: ./internal/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1
   description: a member counts that lags behind
-  file: internal/safety/membership/voter.go
+  file: internal/safety/memberchange/voter.go
   old: 'case !m.Serves:'
   new: 'case false:'
   tests:
@@ -37,7 +37,7 @@ mutants:
   - {package: ./internal/controller/core, run: '^TestRemoval$'}
 - rule: 1
   description: learners count for the quorum when a member is removed
-  file: internal/safety/membership/voter.go
+  file: internal/safety/memberchange/voter.go
   old: 'if !e.Learner {'
   new: 'if !e.Learner || e.ID != "" {'
   tests:
@@ -79,18 +79,18 @@ mutants:
   - {package: ./internal/task/removal, run: '^TestGuards$'}
 - rule: 2
   description: a member is added beside another learner
-  file: internal/safety/membership/change.go
+  file: internal/safety/memberchange/change.go
   old: 'bool { return e.Learner }'
   new: 'bool { return e.Learner && e.Name != "" }'
   tests:
-  - {package: ./internal/safety/membership, run: '^TestCheckAdd$'}
+  - {package: ./internal/safety/memberchange, run: '^TestCheckAdd$'}
 - rule: 2
   description: a learner is promoted with nine tenths of the log
-  file: internal/safety/membership/change.go
+  file: internal/safety/memberchange/change.go
   old: 'p.Applied >= p.Committed'
   new: 'p.Applied >= p.Committed*9/10'
   tests:
-  - {package: ./internal/safety/membership, run: '^TestPromotion$'}
+  - {package: ./internal/safety/memberchange, run: '^TestPromotion$'}
 - rule: 2
   description: a member is removed while a desired one is a learner in the list
   file: internal/controller/core/scalein_rules.go
@@ -339,8 +339,8 @@ mutants:
 - rule: 7
   description: a member is removed although the member lists differ
   file: internal/controller/core/scalein_rules.go
-  old: case !membership.Equal(
-  new: case false && !membership.Equal(
+  old: 'case !memberchange.Equal('
+  new: 'case false && !memberchange.Equal('
   tests:
   - {package: ./internal/controller/core, run: '^TestRemoval$'}
 - rule: 7
@@ -507,8 +507,8 @@ mutants:
 - rule: 15
   description: an agent that has not looked for the database has found it
   file: internal/kube/measure/measure.go
-  old: 'report.Database == volumereport.InUse'
-  new: 'report.Database != volumereport.Unused'
+  old: 'report.Database == helperpod.DatabaseInUse'
+  new: 'report.Database != helperpod.DatabaseUnused'
   tests:
   - {package: ./internal/kube/measure, run: '^TestMeasurementOf$'}
 - rule: 15
@@ -548,7 +548,7 @@ mutants:
   - {package: ./internal/restore/rebuild, run: '^TestBlankWithoutMemberData$'}
 - rule: 17
   description: a volume stays reserved after its task
-  file: internal/kube/volumes/leftovers.go
+  file: internal/kube/volumes/settle.go
   old: 'c.Unreserve(ctx, t, ref.Name, name)'
   new: 'c.api.FindVolume(ctx, name)'
   tests:
@@ -629,7 +629,7 @@ mutants:
   old: 'total.Cmp(q.limited[name]) > 0'
   new: 'false'
   tests:
-  - {package: ./internal/kube/nextpod, run: '^TestQuota$'}
+  - {package: ./internal/kube/kubeclient, run: '^TestQuota$'}
 - rule: 24
   description: the addressee may be any member
   file: internal/etcd/addressee.go
@@ -744,14 +744,14 @@ mutants:
   - {package: ./test/e2e/server, run: '^TestLimitedInstallation$'}
 - rule: 14
   description: a limited controller loses its permissions before the task in a deleted namespace has ended
-  file: internal/task/bindinghold/reconciler.go
+  file: internal/controller/binding_hold.go
   old: 'if slices.ContainsFunc(tasks.Items, needsController) {'
   new: 'if false {'
   tests:
   - {package: ./test/e2e/server, run: '^TestLimitedInstallation$'}
 - rule: 14
   description: one missing namespace stops a limited controller
-  file: internal/kube/permitted/informer.go
+  file: internal/controller/permitted_informer.go
   old: 'if !apierrors.IsForbidden(err) {'
   new: 'if err != nil || list != nil {'
   tests:

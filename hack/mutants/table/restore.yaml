@@ -2,14 +2,14 @@
 mutants:
 - rule: 4
   description: a source whose PVC is terminating is stopped
-  file: internal/restore/precondition/source.go
+  file: internal/restore/restorecheck/source.go
   old: 'len(m.TerminatingVolumes()) == 0'
   new: 'true'
   tests:
   - {package: ./internal/restore/decide, run: '^TestRestoreRefused$'}
 - rule: 4
   description: the kept side of a split removes its members
-  file: internal/restore/precondition/split.go
+  file: internal/restore/restorecheck/split.go
   old: 'm.Pod.Hooks.Removing != "" &&'
   new: 'false &&'
   tests:
@@ -37,14 +37,14 @@ mutants:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 7
   description: a restore runs a preStop hook that cannot be read
-  file: internal/restore/precondition/effects.go
+  file: internal/restore/restorecheck/effects.go
   old: 'Unknown: m.Pod.Hooks.Unknown, '
   new: ''
   tests:
   - {package: ./internal/restore/decide, run: '^TestGuard$'}
 - rule: 7
   description: a member that could not be asked counts as down for a restore
-  file: internal/restore/precondition/access.go
+  file: internal/restore/restorecheck/access.go
   old: 'shutOut := l.NotAsked ||'
   new: 'shutOut := false ||'
   tests:
@@ -72,14 +72,14 @@ mutants:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 7
   description: other data is restored when the confirmed data is unreadable
-  file: internal/restore/precondition/data_loss.go
+  file: internal/restore/restorecheck/data_loss.go
   old: 'restore.DataOf(v.Data, v.ConfirmedMember)'
   new: 'restore.DataOf(v.Data, "")'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a cluster that serves is restored
-  file: internal/restore/precondition/quorum.go
+  file: internal/restore/restorecheck/quorum.go
   old: 'case i < 0:'
   new: 'case true:'
   tests:
@@ -100,21 +100,21 @@ mutants:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a member on a lost node needs no fence
-  file: internal/restore/precondition/fence.go
+  file: internal/restore/restorecheck/fence.go
   old: 'm.Pod.Lost && !m.Pod.Fenced'
   new: 'false && !m.Pod.Fenced'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a fenced member may answer before a restore
-  file: internal/restore/precondition/fence.go
+  file: internal/restore/restorecheck/fence.go
   old: '(l.Answers || l.Denied)'
   new: 'l.Denied'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a fenced member may answer during a restore
-  file: internal/restore/precondition/fence.go
+  file: internal/restore/restorecheck/fence.go
   old: 'slices.Contains(v.Unfenced, m.Name)'
   new: 'false'
   tests:
@@ -142,7 +142,7 @@ mutants:
   - {package: ./internal/restore/decide, run: '^TestDamaged$'}
 - rule: 8
   description: a serving cluster is restored once its data was read
-  file: internal/restore/precondition/quorum.go
+  file: internal/restore/restorecheck/quorum.go
   old: 'len(v.Data) == 0 && mayBeSplit(v)'
   new: 'mayBeSplit(v)'
   tests:
@@ -212,28 +212,28 @@ mutants:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: another cluster's backup replaces data
-  file: internal/restore/precondition/backup.go
+  file: internal/restore/restorecheck/backup.go
   old: '!v.IsFresh():'
   new: 'false:'
   tests:
   - {package: ./internal/restore/decide, run: '^TestBackupOf$'}
 - rule: 8
   description: older data is restored than was confirmed
-  file: internal/restore/precondition/data_loss.go
+  file: internal/restore/restorecheck/data_loss.go
   old: 'history.MaxRevision(source) < v.ConfirmedRevision'
   new: 'false'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: data is restored that was read before the members ran again
-  file: internal/restore/precondition/fence.go
+  file: internal/restore/restorecheck/fence.go
   old: 'isServing || isSurveyFinal'
   new: 'isServing && isSurveyFinal'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a pod that was deleted by force counts as stopped
-  file: internal/restore/precondition/fence.go
+  file: internal/restore/restorecheck/fence.go
   old: 'node := m.UnfencedDisk'
   new: 'node := ""'
   tests:
@@ -296,7 +296,7 @@ mutants:
   - {package: ./internal/restore/decide, run: '^TestBlockedPodsAreCreated$'}
 - rule: 11
   description: restored data of two clusters is recorded
-  file: internal/restore/precondition/preconditions.go
+  file: internal/restore/restorecheck/preconditions.go
   old: 'checkNewDataAgrees, '
   new: ''
   tests:
@@ -318,8 +318,8 @@ mutants:
 - rule: 13
   description: a task waits for a helper pod whose agent is too old to become ready
   file: internal/kube/worker/version.go
-  old: '>= helperprobe.MinVersion'
-  new: '>= helperprobe.MinVersion-1'
+  old: '>= helperpod.MinVersion'
+  new: '>= helperpod.MinVersion-1'
   tests:
   - {package: ./internal/kube/worker, run: '^TestOldAgentImage$'}
 - rule: 12
@@ -387,14 +387,14 @@ mutants:
   - {package: ./internal/restore/decide, run: '^TestStartedMembersAreCompared$'}
 - rule: 13
   description: a member that denies the controller is stopped
-  file: internal/restore/precondition/access.go
+  file: internal/restore/restorecheck/access.go
   old: 'l.Denied && !l.LoginNeedsQuorum'
   new: 'false'
   tests:
   - {package: ./internal/restore/decide, run: '^TestTriedBeforeTheStop$'}
 - rule: 13
   description: members are stopped although a pod holds a claim
-  file: internal/restore/precondition/preconditions.go
+  file: internal/restore/restorecheck/preconditions.go
   old: 'List{checkClaimsReplaceable}'
   new: 'List{}'
   tests:
@@ -408,7 +408,7 @@ mutants:
   - {package: ./internal/restore/decide, run: '^TestTriedBeforeTheStop$'}
 - rule: 13
   description: restored data has no known directory, and the members are stopped
-  file: internal/restore/precondition/preconditions.go
+  file: internal/restore/restorecheck/preconditions.go
   old: "\t\tcheckDirectoriesKnown,\n"
   new: ''
   tests:
@@ -436,7 +436,7 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestRestoreHibernated$'}
 - rule: 15
   description: a restore stops members that no node fits
-  file: internal/restore/precondition/effects.go
+  file: internal/restore/restorecheck/effects.go
   old: 'NoNode: m.Restart.NoNodeForNew, '
   new: ''
   tests:
@@ -464,14 +464,14 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
 - rule: 20
   description: another cluster's snapshot is restored
-  file: internal/restore/precondition/source.go
+  file: internal/restore/restorecheck/source.go
   old: 'identity == v1alpha1.IdentityOther'
   new: 'identity == ""'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 20
   description: a restore has other voters than were confirmed
-  file: internal/restore/precondition/new_cluster.go
+  file: internal/restore/restorecheck/new_cluster.go
   old: 'if v.Asked &&'
   new: 'if false &&'
   tests:
@@ -520,7 +520,7 @@ mutants:
   - {package: ./internal/restore/decide, run: '^TestPassedOver$'}
 - rule: 23
   description: a restore does not try the next pods
-  file: internal/restore/precondition/effects.go
+  file: internal/restore/restorecheck/effects.go
   old: 'Pod: m.Restart.Next, '
   new: ''
   tests:

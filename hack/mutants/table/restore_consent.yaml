@@ -80,7 +80,7 @@ mutants:
 - rule: 21
   description: an external source replaces volumes that were not compared
   file: internal/restore/decide/phase_rebuilding.go
-  old: 'return cmp.Or(surveyData(v, afterStop), precondition.AfterComparing.Check(v), next)'
+  old: 'return cmp.Or(surveyData(v, afterStop), restorecheck.AfterComparing.Check(v), next)'
   new: 'return next'
   tests:
   - {package: ./internal/restore/decide, run: '^TestConsent$'}

@@ -2,7 +2,7 @@
 mutants:
 - rule: 11
   description: a restore accepts new databases that differ
-  file: internal/restore/precondition/new_cluster.go
+  file: internal/restore/restorecheck/new_cluster.go
   old: 'm.Maker.Made.Digest != want.Digest'
   new: 'false'
   tests:
@@ -45,7 +45,7 @@ mutants:
 - rule: 12
   description: the answer of another pod counts
   file: internal/restore/restorepods/worker_report.go
-  old: ' && a.Pod == string(pod.UID)'
+  old: 'a.Pod == string(pod.UID) && '
   new: ''
   tests:
   - {package: ./internal/restore/restorepods, run: '^TestAnswerInLog$'}
@@ -66,8 +66,8 @@ mutants:
 - rule: 16
   description: new volumes are created during the survey without their checks
   file: internal/restore/decide/step_try_early.go
-  old: ' || precondition.BeforeTryingEarly.Check(guessed) != nil'
-  new: ' || precondition.BeforeTryingEarly == nil'
+  old: ' || restorecheck.BeforeTryingEarly.Check(guessed) != nil'
+  new: ' || restorecheck.BeforeTryingEarly == nil'
   tests:
   - {package: ./internal/restore/decide, run: '^TestMakersStartDuringSurvey$'}
 - rule: 25

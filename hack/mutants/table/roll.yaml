@@ -56,8 +56,8 @@ mutants:
 - rule: 1
   description: the member list is changed without a quorum of the others
   file: internal/roll/precondition/membership.go
-  old: 'err := membership.Removal{Runs: m.Answers, QuorumWithout: !s.IsNeededForQuorum(m)}.Check()'
-  new: 'err := membership.Removal{Runs: m.Answers, QuorumWithout: true}.Check()'
+  old: 'err := memberchange.Removal{Runs: m.Answers, QuorumWithout: !s.IsNeededForQuorum(m)}.Check()'
+  new: 'err := memberchange.Removal{Runs: m.Answers, QuorumWithout: true}.Check()'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$/^replace_join$'}
 - rule: 1
@@ -119,8 +119,8 @@ mutants:
 - rule: 2
   description: two members are without data, of which one has a volume
   file: internal/roll/precondition/membership.go
-  old: 'case s.HasEffect(effect.ReplacesData) && m.Wanted && !member.IsHealthyVoter(m) && member.HasFreshClaim(m):'
-  new: 'case s.HasEffect(effect.ReplacesData) && m.Wanted && !member.IsHealthyVoter(m) && member.HasFreshClaim(m) && m.Listed != view.Voter:'
+  old: 'case s.HasEffect(state.ReplacesData) && m.Wanted && !member.IsHealthyVoter(m) && member.HasFreshClaim(m):'
+  new: 'case s.HasEffect(state.ReplacesData) && m.Wanted && !member.IsHealthyVoter(m) && member.HasFreshClaim(m) && m.Listed != view.Voter:'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 2
@@ -273,13 +273,13 @@ mutants:
 - rule: 3
   description: a follower that has become the leader is not put off
   file: internal/roll/precondition/leader.go
-  old: 'case !s.IsPastPointOfNoReturn(m) && s.HasOtherPendingMember(m) && !s.HasEffect(effect.CopiesVolumes):'
-  new: 'case s.IsPastPointOfNoReturn(m) && s.HasOtherPendingMember(m) && !s.HasEffect(effect.CopiesVolumes):'
+  old: 'case !s.IsPastPointOfNoReturn(m) && s.HasOtherPendingMember(m) && !s.HasEffect(state.CopiesVolumes):'
+  new: 'case s.IsPastPointOfNoReturn(m) && s.HasOtherPendingMember(m) && !s.HasEffect(state.CopiesVolumes):'
   tests:
   - {package: ./internal/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 3
   description: the member that is told to lead need not be able to
-  file: internal/roll/procedure/leader/procedure.go
+  file: internal/roll/procedure/leader.go
   old: 'if o := &s.Members[i]; o != leader && s.CanBecomeLeader(o) && (to == "" || o.Name == to) {'
   new: 'if o := &s.Members[i]; o != leader && (to == "" || o.Name == to) {'
   tests:
@@ -322,13 +322,13 @@ mutants:
 - rule: 4
   description: a dying claim goes with the pod that is rolled
   file: internal/roll/precondition/volumes.go
-  old: 'case member.HasTerminatingClaim(m) && !s.HasEffect(effect.ReplacesData):'
+  old: 'case member.HasTerminatingClaim(m) && !s.HasEffect(state.ReplacesData):'
   new: 'case member.HasTerminatingClaim(m) && s.CanBeginAnyMember():'
   tests:
   - {package: ./internal/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 4
   description: growth in place stops a pod whose other claim is dying
-  file: internal/roll/procedure/expansion/procedure.go
+  file: internal/roll/procedure/expansion.go
   old: 'if member.HasTerminatingClaim(m) {'
   new: 'if len(m.Claims) == 1 && member.HasTerminatingClaim(m) {'
   tests:
@@ -384,7 +384,7 @@ mutants:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 4
   description: claims are bound anew although the volumes are not retained
-  file: internal/roll/procedure/volumecopy/procedure.go
+  file: internal/roll/procedure/copying/procedure.go
   old: 'if c.Claim.ReclaimPolicy != view.PolicyRetain || c.StandIn.ReclaimPolicy != view.PolicyRetain || c.StandIn.Volume != m.Record.Volumes[c.Claim.Name].New {'
   new: 'if c.StandIn.Volume != m.Record.Volumes[c.Claim.Name].New && false {'
   tests:
@@ -398,7 +398,7 @@ mutants:
   - {package: ./internal/roll, run: '^TestPlanGolden$/^replace_join$'}
 - rule: 5
   description: a ready pod is deleted
-  file: internal/roll/restart/restart.go
+  file: internal/roll/workload/restart.go
   old: 'if m.Pod.Ready {'
   new: 'if m.Pod.Ready && len(m.Claims) > 1 {'
   tests:
@@ -412,7 +412,7 @@ mutants:
   - {package: ./internal/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 5
   description: a new pod is rolled again
-  file: internal/roll/procedure/pods/procedure.go
+  file: internal/roll/procedure/pods.go
   old: 'case m.Pod.UID == m.Record.OldPod:'
   new: 'case m.Pod.UID != "":'
   tests:
@@ -440,7 +440,7 @@ mutants:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: a single member is deleted although its budget allows the eviction
-  file: internal/roll/restart/restart.go
+  file: internal/roll/workload/restart.go
   old: 'refused := len(w.Budgets) > 1 || (len(w.Budgets) == 1 && w.Spare == 0)'
   new: 'refused := len(w.Budgets) > 1 || (len(w.Budgets) == 1)'
   tests:
@@ -475,7 +475,7 @@ mutants:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: the budget is not asked for where the file system wants a new pod
-  file: internal/roll/procedure/expansion/procedure.go
+  file: internal/roll/procedure/expansion.go
   old: 'if d := precondition.BeforeResizeRestart.Check(s, m); d != nil {'
   new: 'if d := precondition.BeforeResizeRestart.Check(s, m); d != nil && s.Wanted < 3 {'
   tests:
@@ -497,15 +497,15 @@ mutants:
 - rule: 5
   description: a pod is deleted before its set had time to make its claim
   file: internal/roll/procedure/rejoin/procedure.go
-  old: 'case podLacksClaim && m.Pod.Pending && m.Pod.Age > restart.StuckAfter:'
-  new: 'case podLacksClaim && m.Pod.Pending && m.Pod.Age >= restart.StuckAfter:'
+  old: 'case podLacksClaim && m.Pod.Pending && m.Pod.Age > workload.StuckAfter:'
+  new: 'case podLacksClaim && m.Pod.Pending && m.Pod.Age >= workload.StuckAfter:'
   tests:
   - {package: ./internal/roll, run: '^(TestSoak|TestStuckPod)$'}
 - rule: 5
   description: a claim is deleted that another pod holds
   file: internal/roll/precondition/volumes.go
-  old: 'case member.FindBlockedClaim(m) != nil && s.HasEffect(effect.ReplacesData|effect.CopiesVolumes):'
-  new: 'case member.FindBlockedClaim(m) != nil && s.HasEffect(effect.ReplacesData|effect.CopiesVolumes) && s.Wanted < 3:'
+  old: 'case member.FindBlockedClaim(m) != nil && s.HasEffect(state.ReplacesData|state.CopiesVolumes):'
+  new: 'case member.FindBlockedClaim(m) != nil && s.HasEffect(state.ReplacesData|state.CopiesVolumes) && s.Wanted < 3:'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 5
@@ -525,8 +525,8 @@ mutants:
 - rule: 5
   description: a drain can evict a voter beside a ready learner
   file: internal/roll/procedure/replacement/held.go
-  old: 'return s.HasEffect(effect.JoinsMember) && (!s.Workload.ReadinessProbe || s.Workload.LearnersReady)'
-  new: 'return s.HasEffect(effect.JoinsMember) && (s.Workload.LearnersReady)'
+  old: 'return s.HasEffect(state.JoinsMember) && (!s.Workload.ReadinessProbe || s.Workload.LearnersReady)'
+  new: 'return s.HasEffect(state.JoinsMember) && (s.Workload.LearnersReady)'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$/^replace_join$'}
 - rule: 6
@@ -560,8 +560,8 @@ mutants:
 - rule: 6
   description: an aborted task begins another member
   file: internal/roll/engine/decide.go
-  old: 'if s.Task.Desired != v1alpha1.DesiredRun && !s.HasEffect(effect.RevertsImage) && !mustFinishFirst(s, m) {'
-  new: 'if s.Task.Desired != v1alpha1.DesiredRun && !s.HasEffect(effect.RevertsImage) && !mustFinishFirst(s, m) && (m != nil || s.Task.Desired != v1alpha1.DesiredAborted) {'
+  old: 'if s.Task.Desired != v1alpha1.DesiredRun && !s.HasEffect(state.RevertsImage) && !mustFinishFirst(s, m) {'
+  new: 'if s.Task.Desired != v1alpha1.DesiredRun && !s.HasEffect(state.RevertsImage) && !mustFinishFirst(s, m) && (m != nil || s.Task.Desired != v1alpha1.DesiredAborted) {'
   tests:
   - {package: ./internal/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 6
@@ -644,8 +644,8 @@ mutants:
 - rule: 6
   description: nobody is asked before the last member is upgraded
   file: internal/roll/precondition/upgrade.go
-  old: 'case s.HasEffect(effect.RevertsImage) || s.Task.Finish || etcdversion.IsSameMinor(m.Version, s.Task.Image.Version):'
-  new: 'case s.HasEffect(effect.RevertsImage) || s.Task.Finish || m.Version != "" || etcdversion.IsSameMinor(m.Version, s.Task.Image.Version):'
+  old: 'case s.HasEffect(state.RevertsImage) || s.Task.Finish || safety.IsSameMinor(m.Version, s.Task.Image.Version):'
+  new: 'case s.HasEffect(state.RevertsImage) || s.Task.Finish || m.Version != "" || safety.IsSameMinor(m.Version, s.Task.Image.Version):'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 6
@@ -723,8 +723,8 @@ mutants:
 - rule: 7
   description: nobody adds members again
   file: internal/roll/precondition/volumes.go
-  old: 'case s.Workload.Keeper == "" && !s.HasEffect(effect.JoinsMember):'
-  new: 'case s.Workload.Keeper == "" && !s.HasEffect(effect.JoinsMember) && !s.Storage.Renew && s.Workload.Druid:'
+  old: 'case s.Workload.Keeper == "" && !s.HasEffect(state.JoinsMember):'
+  new: 'case s.Workload.Keeper == "" && !s.HasEffect(state.JoinsMember) && !s.Storage.Renew && s.Workload.Druid:'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 7
@@ -751,8 +751,8 @@ mutants:
 - rule: 7
   description: how much is in use of a database need not be known
   file: internal/roll/precondition/member_state.go
-  old: 'case s.HasEffect(effect.Defragments) && member.IsHealthyVoter(m) && (m.DB < 0 || m.DBInUse < 0):'
-  new: 'case s.HasEffect(effect.Defragments) && member.IsHealthyVoter(m) && (m.DB < 0):'
+  old: 'case s.HasEffect(state.Defragments) && member.IsHealthyVoter(m) && (m.DB < 0 || m.DBInUse < 0):'
+  new: 'case s.HasEffect(state.Defragments) && member.IsHealthyVoter(m) && (m.DB < 0):'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 7
@@ -779,8 +779,8 @@ mutants:
 - rule: 7
   description: more members get an image with another version than expected
   file: internal/roll/procedure/upgrade/procedure.go
-  old: 'case member.IsHealthyVoter(m) && !s.HasEffect(effect.RevertsImage) && m.Version != s.Task.Image.Version:'
-  new: 'case member.IsHealthyVoter(m) && !s.HasEffect(effect.RevertsImage) && m.Version == "":'
+  old: 'case member.IsHealthyVoter(m) && !s.HasEffect(state.RevertsImage) && m.Version != s.Task.Image.Version:'
+  new: 'case member.IsHealthyVoter(m) && !s.HasEffect(state.RevertsImage) && m.Version == "":'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 7
@@ -835,22 +835,22 @@ mutants:
 - rule: 8
   description: a member with another volume and its old ID is done
   file: internal/roll/precondition/member_done.go
-  old: 'case s.HasEffect(effect.ReplacesData) && m.Record.OldID != "" && m.ID == m.Record.OldID:'
-  new: 'case s.HasEffect(effect.ReplacesData) && m.Record.OldID == "" && m.ID == m.Record.OldID:'
+  old: 'case s.HasEffect(state.ReplacesData) && m.Record.OldID != "" && m.ID == m.Record.OldID:'
+  new: 'case s.HasEffect(state.ReplacesData) && m.Record.OldID == "" && m.ID == m.Record.OldID:'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 8
   description: the alarm of a corrupt member is disarmed while the data differs
   file: internal/roll/engine/finish.go
   old: 'BeforeFinishingTask.Check(s, nil); d != nil'
-  new: 'BeforeFinishingTask.Check(s, nil); d != nil && !s.HasEffect(effect.RepairsMember|effect.CopiesVolumes|effect.ChangesImage|effect.Defragments)'
+  new: 'BeforeFinishingTask.Check(s, nil); d != nil && !s.HasEffect(effect.RepairsMember|state.CopiesVolumes|effect.ChangesImage|effect.Defragments)'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 9
   description: leave to stop a single member is leave to destroy its data
   file: internal/roll/precondition/quorum.go
-  old: 'case s.Wanted == 1 && s.HasEffect(effect.ReplacesData):'
-  new: 'case s.Wanted == 1 && s.HasEffect(effect.ReplacesData) && !s.Task.AllowDowntime:'
+  old: 'case s.Wanted == 1 && s.HasEffect(state.ReplacesData):'
+  new: 'case s.Wanted == 1 && s.HasEffect(state.ReplacesData) && !s.Task.AllowDowntime:'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 9
@@ -870,15 +870,15 @@ mutants:
 - rule: 9
   description: leave to stop a single member is leave to stop one of three
   file: internal/roll/precondition/quorum.go
-  old: 'case s.Wanted == 1 && s.Task.AllowDowntime && !s.HasEffect(effect.ReplacesData):'
-  new: 'case s.Task.AllowDowntime && !s.HasEffect(effect.ReplacesData):'
+  old: 'case s.Wanted == 1 && s.Task.AllowDowntime && !s.HasEffect(state.ReplacesData):'
+  new: 'case s.Task.AllowDowntime && !s.HasEffect(state.ReplacesData):'
   tests:
   - {package: ./internal/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 9
   description: a single member loses a claim that is being deleted
   file: internal/roll/precondition/volumes.go
-  old: 'case member.HasTerminatingClaim(m) && !s.HasEffect(effect.ReplacesData):'
-  new: 'case member.HasTerminatingClaim(m) && !s.HasEffect(effect.ReplacesData) && s.Wanted > 1:'
+  old: 'case member.HasTerminatingClaim(m) && !s.HasEffect(state.ReplacesData):'
+  new: 'case member.HasTerminatingClaim(m) && !s.HasEffect(state.ReplacesData) && s.Wanted > 1:'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 10
@@ -926,15 +926,15 @@ mutants:
 - rule: 10
   description: members with different versions get new volumes
   file: internal/roll/precondition/versions.go
-  old: '!etcdversion.IsSameMinor(m.Version, first.Version)'
-  new: '!etcdversion.IsSameMinor(m.Version, first.Version) && s.Wanted == 1'
+  old: '!safety.IsSameMinor(m.Version, first.Version)'
+  new: '!safety.IsSameMinor(m.Version, first.Version) && s.Wanted == 1'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: a minor version begins before etcd has completed the last one
   file: internal/roll/precondition/upgrade.go
-  old: 'case etcdversion.MinorNumber(m.Version) >= 6 && !s.Task.Image.Recorded && !etcdversion.IsSameMinor(m.StorageVersion, m.Version):'
-  new: 'case etcdversion.MinorNumber(m.Version) >= 6 && !s.Task.Image.Recorded && m.StorageVersion == "":'
+  old: 'case safety.MinorNumber(m.Version) >= 6 && !s.Task.Image.Recorded && !safety.IsSameMinor(m.StorageVersion, m.Version):'
+  new: 'case safety.MinorNumber(m.Version) >= 6 && !s.Task.Image.Recorded && m.StorageVersion == "":'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 11
@@ -953,21 +953,21 @@ mutants:
   - {package: ./internal/roll, run: '^TestCopyOfEarlierPod$'}
 - rule: 11
   description: an abort binds the old volumes after the release onto the copy
-  file: internal/roll/procedure/volumecopy/procedure.go
+  file: internal/roll/procedure/copying/procedure.go
   old: 'case r.Released, !c.Pod.Held && member.IsOnNewVolumes(m):'
   new: 'case s.Task.Desired != v1alpha1.DesiredAborted && (r.Released || !c.Pod.Held && member.IsOnNewVolumes(m)):'
   tests:
   - {package: ./internal/roll, run: '^TestCopyExhaustive$'}
 - rule: 11
   description: a member is released while one of its claims is missing
-  file: internal/roll/procedure/volumecopy/failure.go
+  file: internal/roll/procedure/copying/failure.go
   old: 'case unbound && c.Pod.UID == "" && c.Guarded:'
-  new: "case unbound && c.Pod.UID == \"\" && c.Guarded:\n\t\treturn volumes.ReleaseOntoOld(m)\n\tcase false:"
+  new: "case unbound && c.Pod.UID == \"\" && c.Guarded:\n\t\treturn storage.ReleaseOntoOld(m)\n\tcase false:"
   tests:
   - {package: ./internal/roll, run: '^TestCopyExhaustive$'}
 - rule: 11
   description: a member is released onto the copy before it has both new volumes
-  file: internal/roll/procedure/volumecopy/procedure.go
+  file: internal/roll/procedure/copying/procedure.go
   old: 'case member.HasCurrentCopy(m) && member.IsOnNewVolumes(m):'
   new: 'case member.HasCurrentCopy(m) && member.HasClaimOnNewVolume(m):'
   tests:
@@ -982,8 +982,8 @@ mutants:
 - rule: 11
   description: a member that still answers is removed
   file: internal/roll/precondition/membership.go
-  old: 'err := membership.Removal{Runs: m.Answers, QuorumWithout: !s.IsNeededForQuorum(m)}.Check()'
-  new: 'err := membership.Removal{Runs: false, QuorumWithout: !s.IsNeededForQuorum(m)}.Check()'
+  old: 'err := memberchange.Removal{Runs: m.Answers, QuorumWithout: !s.IsNeededForQuorum(m)}.Check()'
+  new: 'err := memberchange.Removal{Runs: false, QuorumWithout: !s.IsNeededForQuorum(m)}.Check()'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$/^replace_join$'}
 - rule: 11
@@ -996,8 +996,8 @@ mutants:
 - rule: 11
   description: a member starts on volumes that were only tested
   file: internal/roll/procedure/replacement/held.go
-  old: 'case !s.HasEffect(effect.JoinsMember), c.Completed == m.ID, isSwitchUnderway(m) && !member.IsOnNewVolumes(m):'
-  new: 'case !s.HasEffect(effect.JoinsMember), c.Completed != "", isSwitchUnderway(m) && !member.IsOnNewVolumes(m):'
+  old: 'case !s.HasEffect(state.JoinsMember), c.Completed == m.ID, isSwitchUnderway(m) && !member.IsOnNewVolumes(m):'
+  new: 'case !s.HasEffect(state.JoinsMember), c.Completed != "", isSwitchUnderway(m) && !member.IsOnNewVolumes(m):'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$/^replace_join$'}
 - rule: 12
@@ -1017,13 +1017,13 @@ mutants:
 - rule: 12
   description: a member may have lost its data with its pod
   file: internal/roll/precondition/member_done.go
-  old: 'case s.HasEffect(effect.AppliesTemplate|effect.ExpandsVolumes) && m.Revision < m.Record.Revision:'
+  old: 'case s.HasEffect(state.AppliesTemplate|state.ExpandsVolumes) && m.Revision < m.Record.Revision:'
   new: 'case false:'
   tests:
   - {package: ./internal/task/executor, run: '^TestDataLostWithPod$'}
 - rule: 12
   description: a member is done as soon as it is released
-  file: internal/roll/procedure/volumecopy/procedure.go
+  file: internal/roll/procedure/copying/procedure.go
   old: "switch {\n\tcase s.IsHibernatedCopy():"
   new: "switch {\n\tcase true:"
   tests:
@@ -1149,7 +1149,7 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestPreparationIsGivenUp$'}
 - rule: 13
   description: a member is stopped before it is held
-  file: internal/roll/procedure/volumecopy/procedure.go
+  file: internal/roll/procedure/copying/procedure.go
   old: 'case !c.Pod.Held || !c.GuardConfirmed || c.Pod.UID != m.Pod.UID:'
   new: 'case !c.GuardConfirmed:'
   tests:
@@ -1157,13 +1157,13 @@ mutants:
 - rule: 13
   description: a copy begins although a node cannot mount the new volumes
   file: internal/roll/precondition/volumes.go
-  old: 'return s.HasEffect(effect.CopiesVolumes) && member.IsPending(m) && m.Unmountable != "" && s.NeedsChange(m)'
-  new: 'return s.HasEffect(effect.CopiesVolumes) && member.IsPending(m) && false && s.NeedsChange(m)'
+  old: 'return s.HasEffect(state.CopiesVolumes) && member.IsPending(m) && m.Unmountable != "" && s.NeedsChange(m)'
+  new: 'return s.HasEffect(state.CopiesVolumes) && member.IsPending(m) && false && s.NeedsChange(m)'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 13
   description: the new claim templates are first tried after the members have moved
-  file: internal/roll/procedure/volumecopy/procedure.go
+  file: internal/roll/procedure/copying/procedure.go
   old: 'if w := &s.Workload; !w.Right && w.OldSetUID == "" {'
   new: 'if w := &s.Workload; w == nil {'
   tests:
@@ -1171,14 +1171,14 @@ mutants:
 - rule: 13
   description: a member is stopped before its new volumes were tested
   file: internal/roll/procedure/replacement/held.go
-  old: 'tested := (s.HasEffect(effect.JoinsMember) && m.Join.Committed) || c.Copier.Completed != ""'
+  old: 'tested := (s.HasEffect(state.JoinsMember) && m.Join.Committed) || c.Copier.Completed != ""'
   new: 'tested := true'
   tests:
   - {package: ./internal/roll, run: '^TestJoinWaitsForTest$'}
 - rule: 13
   description: a member is added at the address of its old pod
   file: internal/roll/precondition/member_return.go
-  old: 'if s.Wanted > 1 && (keepsData || s.HasEffect(effect.JoinsMember)) && !hasStableAddresses(s) {'
+  old: 'if s.Wanted > 1 && (keepsData || s.HasEffect(state.JoinsMember)) && !hasStableAddresses(s) {'
   new: 'if s.Wanted > 1 && keepsData && !hasStableAddresses(s) {'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$/^replace_join$'}
@@ -1198,30 +1198,30 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestSizePutBackAndEnd$'}
 - rule: 14
   description: a copy whose step keeps failing is not given up
-  file: internal/roll/procedure/volumecopy/failure.go
+  file: internal/roll/procedure/copying/failure.go
   old: 'case m.Record.Failing != "":'
   new: 'case false:'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 14
   description: an aborted copy leaves its guard behind
-  file: internal/roll/procedure/volumecopy/failure.go
+  file: internal/roll/procedure/copying/failure.go
   old: 'case c.Pod.Held || c.Guarded:'
   new: 'case c.Pod.Held:'
   tests:
   - {package: ./internal/roll, run: '^TestCopyExhaustive$'}
 - rule: 14
   description: an aborted copy waits for ever for a released member
-  file: internal/roll/procedure/volumecopy/procedure.go
+  file: internal/roll/procedure/copying/procedure.go
   old: 'return m.Record.Released && (s.Task.Desired != v1alpha1.DesiredAborted || member.IsHealthyVoter(m) || s.IsAwaitingReturn(m))'
   new: 'return m.Record.Released && (s.Task.Desired != v1alpha1.DesiredAborted || true)'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 14
   description: a copier that has failed for good is waited for
-  file: internal/roll/procedure/volumecopy/failure.go
-  old: 'case c.Completed == "" && (c.Final || c.Failures >= volumes.HelperAttempts):'
-  new: 'case c.Completed == "" && c.Failures >= volumes.HelperAttempts:'
+  file: internal/roll/procedure/copying/failure.go
+  old: 'case c.Completed == "" && (c.Final || c.Failures >= storage.HelperAttempts):'
+  new: 'case c.Completed == "" && c.Failures >= storage.HelperAttempts:'
   tests:
   - {package: ./internal/roll, run: '^TestCopyExhaustive$'}
 - rule: 14
@@ -1318,7 +1318,7 @@ mutants:
 - rule: 18
   description: the owner is noticed only after the members were moved
   file: internal/roll/precondition/preflight.go
-  old: 'effect.AnyTask, checkOwnerAllowsTask'
+  old: 'state.AnyTask, checkOwnerAllowsTask'
   new: 'effect.None, checkOwnerAllowsTask'
   tests:
   - {package: ./internal/roll, run: '^TestGates'}
@@ -1360,8 +1360,8 @@ mutants:
 - rule: 20
   description: a roll accepts a new minor version
   file: internal/roll/precondition/member_done.go
-  old: 'if was := findExpectedVersion(s, m); was != "" && etcdversion.MinorNumber(m.Version) > etcdversion.MinorNumber(was) && !s.HasEffect(effect.ChangesImage) {'
-  new: 'if was := findExpectedVersion(s, m); was != "" && false && !s.HasEffect(effect.ChangesImage) {'
+  old: 'if was := findExpectedVersion(s, m); was != "" && safety.MinorNumber(m.Version) > safety.MinorNumber(was) && !s.HasEffect(state.ChangesImage) {'
+  new: 'if was := findExpectedVersion(s, m); was != "" && false && !s.HasEffect(state.ChangesImage) {'
   tests:
   - {package: ./internal/task/executor, run: '^TestBaseline$'}
 - rule: 22
@@ -1409,7 +1409,7 @@ mutants:
 - rule: 23
   description: any task rolls out a new minor version
   file: internal/roll/precondition/member_return.go
-  old: 'if !s.HasEffect(effect.ChangesImage) {'
+  old: 'if !s.HasEffect(state.ChangesImage) {'
   new: 'if false {'
   tests:
   - {package: ./internal/roll, run: '^TestNextPod$'}
@@ -1443,9 +1443,9 @@ mutants:
   - {package: ./internal/roll, run: '^TestRepairs$'}
 - rule: 26
   description: a task does not continue after the template is corrected
-  file: internal/roll/restart/restart.go
-  old: 'getsNewestTemplate := s.HasEffect(effect.RestartsPods) && !s.HasEffect(effect.ChangesImage) && s.Workload.Seen && !s.Workload.Partitioned'
-  new: 'getsNewestTemplate := !s.HasEffect(effect.RestartsPods) && !s.HasEffect(effect.ChangesImage) && s.Workload.Seen && !s.Workload.Partitioned'
+  file: internal/roll/workload/restart.go
+  old: 'getsNewestTemplate := s.HasEffect(state.RestartsPods) && !s.HasEffect(state.ChangesImage) && s.Workload.Seen && !s.Workload.Partitioned'
+  new: 'getsNewestTemplate := !s.HasEffect(state.RestartsPods) && !s.HasEffect(state.ChangesImage) && s.Workload.Seen && !s.Workload.Partitioned'
   tests:
   - {package: ./internal/roll, run: '^TestCorrectedTemplate$'}
 - rule: 26

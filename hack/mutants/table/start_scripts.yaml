@@ -9,14 +9,14 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestStartIsChecked$'}
 - rule: 15
   description: a restore walks into a start script that erases data
-  file: internal/restore/precondition/preconditions.go
+  file: internal/restore/restorecheck/preconditions.go
   old: 'checkQuorumLost, checkStartKeepsData,'
   new: 'checkQuorumLost,'
   tests:
   - {package: ./internal/restore/decide, run: '^TestErasingScript'}
 - rule: 15
   description: restored members meet a start script that was turned on again
-  file: internal/restore/precondition/preconditions.go
+  file: internal/restore/restorecheck/preconditions.go
   old: 'BeforeStarting = List{checkStartKeepsData}'
   new: 'BeforeStarting = List{}'
   tests:

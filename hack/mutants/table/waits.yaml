@@ -44,28 +44,28 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestDefaultSoak$'}
 - rule: 13
   description: a member stops before all new volumes are tried
-  file: internal/roll/procedure/volumecopy/early.go
+  file: internal/roll/procedure/copying/early.go
   old: 'case !c.Started && c.Failures == 0'
   new: 'case !c.Started && c.Failures < 0'
   tests:
   - {package: ./internal/task/executor, run: '^TestCopy$'}
 - rule: 13
   description: a member stops although the copy of another has failed
-  file: internal/roll/procedure/volumecopy/early.go
+  file: internal/roll/procedure/copying/early.go
   old: 'case c.Final:'
   new: 'case c.Final && c.Stale:'
   tests:
   - {package: ./internal/roll, run: '^TestEarlyCopiesAreTriedFirst$'}
 - rule: 26
   description: early copies keep what the member in progress needs
-  file: internal/roll/procedure/volumecopy/early.go
+  file: internal/roll/procedure/copying/early.go
   old: 'if m.Copy.Pod.Held || (!isDenied && !isStuck) {'
   new: 'if m.Copy.Pod.Held || !isDenied || !isStuck {'
   tests:
   - {package: ./internal/roll, run: '^TestEarlyCopiesAreTriedFirst$'}
 - rule: 26
   description: early copies keep the quota of a refused copy
-  file: internal/roll/procedure/volumecopy/early.go
+  file: internal/roll/procedure/copying/early.go
   old: ' || m.Record.Failing != ""'
   new: ' && m.Record.Failing != ""'
   tests:
@@ -73,41 +73,41 @@ mutants:
 - rule: 17
   description: a task ends and leaves early copies
   file: internal/roll/cleanup/cleanup.go
-  old: 'if d := volumes.DiscardEarlyCopies(s, ""); d != nil {'
-  new: 'if d := volumes.DiscardEarlyCopies(s, ""); d != nil && s.AreMembersFinished() {'
+  old: 'if d := storage.DiscardEarlyCopies(s, ""); d != nil {'
+  new: 'if d := storage.DiscardEarlyCopies(s, ""); d != nil && s.AreMembersFinished() {'
   tests:
   - {package: ./internal/roll, run: '^TestCopyExhaustive$'}
 - rule: 25
   description: two copiers read from disks
-  file: internal/roll/procedure/volumecopy/turns.go
+  file: internal/roll/procedure/copying/turns.go
   old: 'if current != nil && !current.Record.Released {'
   new: 'if false {'
   tests:
   - {package: ./internal/task/executor, run: '^TestCopy$'}
 - rule: 25
   description: a quorum copies while writes are slow
-  file: internal/roll/procedure/volumecopy/turns.go
+  file: internal/roll/procedure/copying/turns.go
   old: 'place >= s.FaultTolerance()'
   new: 'place > s.FaultTolerance()'
   tests:
   - {package: ./internal/roll, run: '^TestMinorityCopiesWhileWritesAreSlow$'}
 - rule: 25
   description: a copier reads while another member is down
-  file: internal/roll/procedure/volumecopy/turns.go
+  file: internal/roll/procedure/copying/turns.go
   old: '!isRunning, isAnyMemberDown(s, m), '
   new: '!isRunning, '
   tests:
   - {package: ./internal/roll, run: '^TestSteerCopiers$'}
 - rule: 25
   description: a copier reads during a pause
-  file: internal/roll/procedure/volumecopy/turns.go
+  file: internal/roll/procedure/copying/turns.go
   old: 'case m == current && isRunning &&'
   new: 'case m == current &&'
   tests:
   - {package: ./internal/task/executor, run: '^TestCopiersWaitDuringPause$'}
 - rule: 15
   description: a copier keeps a volume on a node that the member has left
-  file: internal/roll/procedure/volumecopy/turns.go
+  file: internal/roll/procedure/copying/turns.go
   old: 'return m.Pod.Node != c.Node'
   new: 'return false'
   tests:
@@ -142,14 +142,14 @@ mutants:
   - {package: ./internal/member/compare, run: '^TestFilesNeedOpenSnapshots$'}
 - rule: 22
   description: the hash of a replaced file counts
-  file: internal/agent/hash_command.go
+  file: internal/agent/helpercmd/hash.go
   old: 'if !os.SameFile(opened, now) {'
   new: 'if !os.SameFile(opened, now) && false {'
   tests:
-  - {package: ./internal/agent, run: '^TestHashFileInUse$'}
+  - {package: ./internal/agent/helpercmd, run: '^TestHashFileInUse$'}
 - rule: 11
   description: an old agent gets a job that it cannot read
-  file: internal/util/helperprobe/version.go
+  file: internal/helperpod/version.go
   old: 'Version, MinVersion = 3, 2'
   new: 'Version, MinVersion = 3, 0'
   tests:
@@ -163,8 +163,8 @@ mutants:
   - {package: ./internal/kube/worker, run: '^TestSilentLog$'}
 - rule: 13
   description: a helper does not repeat its last line
-  file: internal/util/helperprobe/log.go
+  file: internal/helperpod/log.go
   old: '_, _ = l.out.Write(l.last) //'
   new: '//'
   tests:
-  - {package: ./internal/util/helperprobe, run: '^TestLogRepeatsLastLine$'}
+  - {package: ./internal/helperpod, run: '^TestLogRepeatsLastLine$'}

@@ -42,12 +42,12 @@ func TestTypes(t *testing.T) {
 		if got != typ || !ok {
 			t.Errorf("the type of %+v is %q, %t, want %s", c, got, ok, typ)
 		}
-		if !slices.Contains(Types(), typ) || typ.Command() == string(typ) && strings.ContainsAny(string(typ), "ABCDEFGHIJKLMNOPQRSTUVWXYZ") || typ.Does() == "" {
+		if typ.info().typ != typ || typ.Command() == string(typ) && strings.ContainsAny(string(typ), "ABCDEFGHIJKLMNOPQRSTUVWXYZ") || typ.Does() == "" {
 			t.Errorf("%s is no type with a command and words", typ)
 		}
 	}
-	if len(Types()) != len(configs()) {
-		t.Errorf("there are %v, and tests of %d", Types(), len(configs()))
+	if len(types) != len(configs()) {
+		t.Errorf("there are %d types, and tests of %d", len(types), len(configs()))
 	}
 	if typ, ok := TypeOf(v1alpha1.TaskConfig{}); ok {
 		t.Errorf("nothing is a %s", typ)

@@ -128,15 +128,6 @@ func (t Type) info() typeInfo {
 	return typeInfo{}
 }
 
-// Types returns all types, in the order of the API.
-func Types() []Type {
-	all := make([]Type, 0, len(types))
-	for _, t := range types {
-		all = append(all, t.typ)
-	}
-	return all
-}
-
 // Command returns the command that creates a task of the type, for example roll-volumes. For an unknown type it returns the type itself.
 func (t Type) Command() string { return cmp.Or(t.info().command, string(t)) }
 

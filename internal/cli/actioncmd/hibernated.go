@@ -14,7 +14,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/taskcmd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/podname"
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -45,7 +45,7 @@ func (o *actOptions) explainHibernated(key model.Key) error {
 	command := advice.Plugin(o.kind.task.Command(), key.Argument())
 	for _, n := range o.selection.Names {
 		// The task must not get more members than the user has named.
-		if n.Name != key.Name && podname.TrimOrdinal(n.Name) == key.Name {
+		if n.Name != key.Name && podspec.TrimOrdinal(n.Name) == key.Name {
 			command = command.With("", n.Name)
 		}
 	}
@@ -58,7 +58,7 @@ func (o *actOptions) explainHibernated(key model.Key) error {
 
 // findEtcd looks for an Etcd that has the name, or whose member would have it. The key is zero if there is none.
 func (o *actOptions) findEtcd(ctx context.Context, name string) (_ model.Key, isHibernated bool) {
-	for _, candidate := range []string{name, podname.TrimOrdinal(name)} {
+	for _, candidate := range []string{name, podspec.TrimOrdinal(name)} {
 		etcd, err := o.client.Dynamic.Resource(adopt.EtcdResource).Namespace(o.client.Namespace).Get(ctx, candidate, metav1.GetOptions{})
 		if err == nil {
 			replicas, _, _ := unstructured.NestedInt64(etcd.Object, "spec", "replicas")

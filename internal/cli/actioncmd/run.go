@@ -16,7 +16,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/actionclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
-	"github.com/etcdmember/kubectl-etcdmember/internal/screen/actiontable"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/repeat"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
@@ -171,7 +170,7 @@ func (o *actOptions) writeResults(actions []*followedAction, tasks map[string]*v
 		return o.printMembers(actions)
 	}
 	isShort := screen.IsTerminal(o.Out) && !o.view.Wide
-	var results []actiontable.Result
+	var results []taskview.ActionRow
 	var views []*taskview.Action
 	var held []*v1alpha1.EtcdMember
 	var written []string
@@ -191,7 +190,7 @@ func (o *actOptions) writeResults(actions []*followedAction, tasks map[string]*v
 		if !isRoll || !t.Status.Phase.Finished() {
 			views = append(views, &taskview.Action{Member: a.member.Name, Status: a.status})
 		}
-		if results = append(results, actiontable.Result{Member: a.member.Name, Status: *a.status}); request.IsHeld(a.member) {
+		if results = append(results, taskview.ActionRow{Member: a.member.Name, Status: *a.status}); request.IsHeld(a.member) {
 			held = append(held, a.member)
 		}
 	}
@@ -199,7 +198,7 @@ func (o *actOptions) writeResults(actions []*followedAction, tasks map[string]*v
 	if isShort {
 		err = invocation.WriteView(o.Out, taskview.ActionResult(views, o.ViewOptions(o.Out)))
 	} else {
-		err = o.PrintWithRoute(o.Out, func(w io.Writer) error { return actiontable.Write(w, results) })
+		err = o.PrintWithRoute(o.Out, func(w io.Writer) error { return taskview.WriteActionTable(w, results) })
 	}
 	if err == nil && len(held) > 0 {
 		o.PrintMessage(o.Out, "To let etcd start again, run "+request.Clear(held...).Quoted())

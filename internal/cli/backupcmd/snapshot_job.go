@@ -28,13 +28,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshotreport"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/snapshotjob"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/cronspec"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/internal/version"
@@ -96,7 +96,7 @@ func (o *snapshotOptions) completeJob() error {
 		}
 	}
 	if t.schedule != "" {
-		if _, _, err := cronspec.Next(t.schedule, "", o.Now()); err != nil {
+		if _, _, err := estimate.NextRun(t.schedule, "", o.Now()); err != nil {
 			return fmt.Errorf("--schedule: %w", err)
 		}
 	}

@@ -11,7 +11,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/printing"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/clitest"
@@ -108,20 +107,6 @@ func TestHeartbeatDuringLocalStep(t *testing.T) {
 		stop()
 		if !strings.Contains(out.String(), "[15s] checking the cluster") || !strings.Contains(out.String(), "\n[30s] main-1 is a learner") {
 			t.Errorf("want lines after 15s and 30s in\n%s", &out)
-		}
-	})
-}
-
-func TestReportActivity(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		var out bytes.Buffer
-		f := &invocation.Factory{ErrOut: &out}
-		stop := f.ReportActivity("saving the snapshot of main-0")
-		time.Sleep(40 * time.Second)
-		stop()
-		time.Sleep(time.Minute)
-		if want := "[15s] still saving the snapshot of main-0\n[30s] still saving the snapshot of main-0\n"; out.String() != want {
-			t.Errorf("got %q, want %q", &out, want)
 		}
 	})
 }

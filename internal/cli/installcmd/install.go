@@ -17,13 +17,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/printing"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/sharedflags"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/installscope"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/limit"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/internal/version"
-	"github.com/etcdmember/kubectl-etcdmember/internal/version/publisher"
 )
 
 type installOptions struct {
@@ -100,10 +99,10 @@ Exit codes with --diff:
 	fs.StringSliceVar(&o.without, "without", nil, "Comma-separated list of components to skip and leave unchanged. "+
 		"The components are "+plural.Enumerate(partNames())+".")
 	fs.StringSliceVar(&o.Namespaces, "namespaces", nil, "Comma-separated list of the namespaces in which the controller works. The list replaces the "+
-		"previous list. Use '"+limit.All+"' for all namespaces. Defaults to the list of the existing installation, and otherwise to all namespaces.")
-	fs.StringVar(&o.Image, "image", "", "Image of the controller. Defaults to "+publisher.ImageRepository("controller")+" at the plugin's version.")
+		"previous list. Use '"+installscope.All+"' for all namespaces. Defaults to the list of the existing installation, and otherwise to all namespaces.")
+	fs.StringVar(&o.Image, "image", "", "Image of the controller. Defaults to "+version.ImageRepository("controller")+" at the plugin's version.")
 	fs.StringVar(&o.AgentImage, "agent-image", "",
-		"Image of the agent, which runs in the short-lived pods of tasks and commands. Defaults to "+publisher.ImageRepository("agent")+" at the plugin's version.")
+		"Image of the agent, which runs in the short-lived pods of tasks and commands. Defaults to "+version.ImageRepository("agent")+" at the plugin's version.")
 	fs.BoolVar(&o.wait, "wait", true, "Wait until the controller is available.")
 	fs.DurationVar(&o.Timeout, "timeout", 3*time.Minute, "How long to wait. Zero means no limit.")
 	fs.BoolVar(&o.ForceConflicts, "force-conflicts", false, "Overwrite fields that other field managers have changed in this project's objects.")
@@ -169,11 +168,11 @@ func (o *installOptions) complete() error {
 func (o *installOptions) completeNamespaces() error {
 	slices.Sort(o.Namespaces)
 	o.Namespaces = slices.Compact(o.Namespaces)
-	switch hasAll := slices.Contains(o.Namespaces, limit.All); {
+	switch hasAll := slices.Contains(o.Namespaces, installscope.All); {
 	case o.changed("namespaces") && len(o.Namespaces) == 0:
-		return fmt.Errorf("--namespaces is empty. List the namespaces, or use '%s' for all namespaces", limit.All)
+		return fmt.Errorf("--namespaces is empty. List the namespaces, or use '%s' for all namespaces", installscope.All)
 	case hasAll && len(o.Namespaces) > 1:
-		return fmt.Errorf("--namespaces cannot combine '%s' with names. List the namespaces, or use only '%[1]s'", limit.All)
+		return fmt.Errorf("--namespaces cannot combine '%s' with names. List the namespaces, or use only '%[1]s'", installscope.All)
 	case hasAll:
 		return nil
 	}
@@ -215,7 +214,7 @@ func (o *installOptions) chooseImages() error {
 		o.results.Printf("warning: only one of --image and --agent-image is set, so the other flag defaults to the published image of %s", version.Version)
 	}
 	if o.Image == "" {
-		o.Image = publisher.ImageRepository("controller") + ":" + version.Version
+		o.Image = version.ImageRepository("controller") + ":" + version.Version
 	}
 	for flag, image := range map[string]string{"--image": o.Image, "--agent-image": o.AgentImage} {
 		if strings.ContainsAny(image, " \t\r\n,") {

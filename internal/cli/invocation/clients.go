@@ -11,7 +11,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/service"
 )
 
 // ServiceDialer returns a dialer that reaches a Service's host name from outside the Kubernetes cluster, through a port-forward. It
@@ -22,7 +21,7 @@ func (f *Factory) ServiceDialer(settings location.S3) bucket.Dial {
 		return nil
 	}
 	port, _ := strconv.Atoi(server.Port())
-	s, is := service.At(server.Hostname(), cmp.Or(port, map[string]int{"http": 80, "https": 443}[server.Scheme]))
+	s, is := serviceAt(server.Hostname(), cmp.Or(port, map[string]int{"http": 80, "https": 443}[server.Scheme]))
 	if !is {
 		return nil
 	}

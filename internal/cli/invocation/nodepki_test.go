@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
@@ -27,5 +28,21 @@ func TestCertificatesOfDistributions(t *testing.T) {
 		if ca, cert, key := findCertificates(root, distribution.All...); !slices.Equal([]string{ca, cert, key}, want) {
 			t.Errorf("%s, %s and %s, want %s", ca, cert, key, want)
 		}
+	}
+}
+
+func TestNodePKI(t *testing.T) {
+	dir := t.TempDir()
+	var got []string
+	for _, name := range []string{"healthcheck-client.key", "ca.crt", "server.crt", "server.key", "healthcheck-client.crt"} {
+		if err := os.WriteFile(filepath.Join(dir, name), nil, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		ca, cert, key := NodePKI{Dir: dir}.Files()
+		got = append(got, strings.ReplaceAll(ca+" "+cert+" "+key, dir+"/", ""))
+	}
+	want := "  ,ca.crt  ,ca.crt  ,ca.crt server.crt server.key,ca.crt healthcheck-client.crt healthcheck-client.key"
+	if strings.Join(got, ",") != want {
+		t.Errorf("%q, want %q", got, want)
 	}
 }

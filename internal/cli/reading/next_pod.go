@@ -8,7 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/facts"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/gather"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -17,7 +17,7 @@ import (
 
 const nextPodTimeout = 5 * time.Second
 
-// listManualStops returns the members that a report lets the user stop without a task, and reports whether there is such advice.
+// listManualStops returns the members that a report lets the user stop without a task, and reports whether any advice starts a pod.
 // The list leaves out the members that get another template, because the present template does not show where their pods will run.
 func listManualStops(c *model.Cluster, r health.Report) (stopped []*model.Member, isAdvised bool) {
 	for _, f := range r.Findings {
@@ -26,10 +26,11 @@ func listManualStops(c *model.Cluster, r health.Report) (stopped []*model.Member
 		}
 		for _, s := range *f.Steps {
 			stopsAll, stopsSome := s.Needs&advice.PodsStart != 0 && len(s.Pods) == 0, s.Needs&advice.PodsStart != 0 || s.Effect&advice.ChangesPods != 0
-			isAdvised = isAdvised || stopsSome
+			isAdvised = isAdvised || stopsSome || s.AddsPods(c.Set.Value.Replicas)
 			for i := range c.Members {
 				m := &c.Members[i]
-				if (stopsAll || (stopsSome && slices.Contains(s.Pods, m.Pod))) && !f.Steps.ChangeTemplate() && !slices.Contains(stopped, m) {
+				isStopped := stopsAll || (stopsSome && slices.Contains(s.Pods, m.Pod))
+				if isStopped && !f.Steps.ChangeTemplate() && !slices.Contains(stopped, m) {
 					stopped = append(stopped, m)
 				}
 			}
@@ -46,6 +47,6 @@ func (o *Reader) tryNextPod(ctx context.Context, c *model.Cluster, stopped []*mo
 	if err != nil {
 		return nil
 	}
-	next, _ := facts.New(api).TryNextPod(ctx, c, stopped)
+	next, _ := gather.New(api).TryNextPod(ctx, c, stopped)
 	return next
 }

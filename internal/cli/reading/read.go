@@ -21,7 +21,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/source"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
@@ -309,7 +309,7 @@ func (o *Reader) NoteUnverified(reports []health.Report) {
 	for _, r := range reports {
 		for _, m := range r.Members {
 			from := map[model.Source]string{model.SourcePod: "pods and Leases", model.SourceMemberLease: "Leases"}[m.Basis]
-			if from != "" && m.Health == state.Healthy {
+			if from != "" && m.Health == tally.Healthy {
 				fmt.Fprintln(o.ErrOut, "note: Health is derived from "+from+", which lag and do not show alarms.")
 				return
 			}

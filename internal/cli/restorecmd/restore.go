@@ -28,7 +28,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
-	"github.com/etcdmember/kubectl-etcdmember/internal/task/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -371,9 +370,9 @@ func (o *restoreOptions) run(ctx context.Context) error {
 // followToQuestion provides what a new task needs from the user's machine, until the task waits for the confirmation or has ended.
 func (o *restoreOptions) followToQuestion(ctx context.Context, t *v1alpha1.EtcdMemberTask) (_ *v1alpha1.EtcdMemberTask, err error) {
 	t, err = o.followUntil(ctx, t, func(t *v1alpha1.EtcdMemberTask) bool {
-		return needsUser(t, "") || len(requestedVolumeSnapshots(t)) > 0 || (o.planOnly && repair.AwaitsArchives(t))
+		return needsUser(t, "") || len(requestedVolumeSnapshots(t)) > 0 || (o.planOnly && task.AwaitsArchives(t))
 	})
-	if err == nil && repair.AwaitsArchives(t) { // The task would end the actions that take too long.
+	if err == nil && task.AwaitsArchives(t) { // The task would end the actions that take too long.
 		return t, failure.Cause{Reason: request.ReasonOtherAction}.Refusef("%s has unfinished Archive actions, and a plan does not end them. "+
 			"Run the command again when the actions have finished, or run %s", task.Key(t).Argument(), o.restoreCommand(task.Key(t)).Quoted())
 	}

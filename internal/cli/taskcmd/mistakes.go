@@ -7,7 +7,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/sharedflags"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
@@ -22,8 +22,8 @@ func (o *Options) SuggestMember(c *model.Cluster, err error) error {
 	}
 	return suggest.With(err, func(l suggest.Line) []suggest.Hint {
 		report := health.Judge(*c, health.Options{Now: o.ServerNow()})
-		broken := slices.DeleteFunc(report.Members, func(m health.MemberReport) bool { return m.Health == state.Healthy })
-		isOneBroken := len(broken) == 1 && broken[0].Health == state.Unhealthy && report.Verdict == verdict.Degraded
+		broken := slices.DeleteFunc(report.Members, func(m health.MemberReport) bool { return m.Health == tally.Healthy })
+		isOneBroken := len(broken) == 1 && broken[0].Health == tally.Unhealthy && report.Verdict == verdict.Degraded
 		doctor := l.To("doctor", l.Args...)
 		switch {
 		case len(broken) == 0:

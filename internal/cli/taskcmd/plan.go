@@ -20,7 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/printing"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/reading"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/sharedflags"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/facts"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/gather"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -178,7 +178,7 @@ func (o *Options) CompleteClusters(args []string) error {
 	if err != nil {
 		return err
 	}
-	o.Planner.Workloads, o.Planner.ReadLimits = facts.New(api), volumes.New(api).ReadLimits
+	o.Planner.Workloads, o.Planner.ReadLimits = gather.New(api), volumes.New(api).ReadLimits
 	return nil
 }
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/etcdversion"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -52,7 +52,7 @@ Save a snapshot before you upgrade. The plan lists the other prerequisites that 
 			switch {
 			case u.Image == "":
 				return v1alpha1.TaskConfig{}, errors.New("--image is required")
-			case u.Version == "" && etcdversion.OfImage(u.Image) == "":
+			case u.Version == "" && safety.VersionOfImage(u.Image) == "":
 				return v1alpha1.TaskConfig{}, fmt.Errorf("the tag of --image %s has no version of etcd: add --version", u.Image)
 			}
 			return v1alpha1.TaskConfig{Upgrade: &c}, nil

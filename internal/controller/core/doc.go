@@ -1,5 +1,5 @@
 // Package core has the reconcilers that create, observe and delete EtcdMembers, and the helpers that the other reconcilers share with them.
-// Both internal/controller and internal/controller/members run it.
+// Both internal/controller and pkg/controller/members run it.
 //
 // Operators import pkg/controller/members because it is small. So this package must not link the code of tasks, internal/inspect/source or internal/health.
 //

@@ -14,7 +14,7 @@ import (
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/installscope"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -67,7 +67,7 @@ func (s *lateSetup) fillCache(ctx context.Context) error {
 type hostRecorder struct {
 	mgr *guestManager
 	// record holds the fields that do not change while the operator runs.
-	record embedded.Record
+	record installscope.Record
 	// user is the operator's user name, or empty until the API server has reported the name.
 	user string
 }
@@ -80,7 +80,7 @@ func (h *hostRecorder) Start(ctx context.Context) error {
 			h.mgr.logger.Info("Cannot record for the plugin where the controller runs. The reconcilers are not affected", "why", err.Error())
 		}
 		failed = err != nil
-	}, embedded.RenewEvery)
+	}, installscope.RenewEvery)
 	return nil
 }
 
@@ -88,7 +88,7 @@ func (h *hostRecorder) write(ctx context.Context) error {
 	if h.mgr.hasFailed.Load() {
 		return nil // The record expires, so the plugin creates no task that nothing would run.
 	}
-	ctx, cancel := context.WithTimeout(ctx, embedded.RenewEvery)
+	ctx, cancel := context.WithTimeout(ctx, installscope.RenewEvery)
 	defer cancel()
 	namespace, account, err := h.account(ctx)
 	if err != nil || account == InstalledName { // The plugin finds a standalone controller through the Deployment.
@@ -104,7 +104,7 @@ func (h *hostRecorder) write(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	_, err = api.ConfigMaps(embedded.Namespace).Apply(ctx, corev1apply.ConfigMap(embedded.Name, embedded.Namespace).WithData(data),
+	_, err = api.ConfigMaps(installscope.Namespace).Apply(ctx, corev1apply.ConfigMap(installscope.Name, installscope.Namespace).WithData(data),
 		metav1.ApplyOptions{FieldManager: v1alpha1.FieldManagerController, Force: true})
 	return err
 }

@@ -20,9 +20,6 @@ type MemberQuerier interface {
 	Client(ctx context.Context, c *model.Cluster, m *model.Member) (*live.MemberClient, error)
 }
 
-// MemberClient is a client for one member, together with the network route to the member.
-type MemberClient = live.MemberClient
-
 // KeepTLS is how long certificates and keys stay in memory. The controller queries thousands of clusters every few seconds, and
 // must not read their Secrets as often.
 const KeepTLS = time.Minute

@@ -10,9 +10,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/holder"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -71,7 +71,7 @@ func etcdOfLease(lease *coordinationv1.Lease) string {
 
 // addLeaseIDs adds the IDs that the backup sidecar has written into a member's Lease, if the Lease has valid ones.
 func addLeaseIDs(m *model.Member, lease *coordinationv1.Lease) {
-	h, err := holder.Parse(ptr.Deref(lease.Spec.HolderIdentity, ""))
+	h, err := etcd.ParseLeaseHolder(ptr.Deref(lease.Spec.HolderIdentity, ""))
 	if err != nil {
 		return
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety/membership"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/memberchange"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -37,8 +37,8 @@ func removableID(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMembe
 		return "", why
 	}
 	// The caller has checked that the member's pod is gone. agreedList has checked that all desired members are healthy voters.
-	voters := membership.Voters(list)
-	if (membership.Removal{QuorumWithout: membership.QuorumWithout(len(desired), voters)}).Check() != nil {
+	voters := memberchange.Voters(list)
+	if (memberchange.Removal{QuorumWithout: memberchange.QuorumWithout(len(desired), voters)}).Check() != nil {
 		return "", noQuorum(spec, target, voters)
 	}
 	return entry.ID, nil
@@ -69,7 +69,7 @@ func agreedList(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMember
 			first = m
 		}
 		switch {
-		case !membership.Equal(first.Live.Value.List, m.Live.Value.List):
+		case !memberchange.Equal(first.Live.Value.List, m.Live.Value.List):
 			return nil, nil, newStall(reasonMembershipDiffers, "%s and %s report different member lists", first.Name, m.Name)
 		case first.ClusterID.Value != m.ClusterID.Value:
 			return nil, nil, newStall(reasonMembershipDiffers, "%s and %s are in different clusters", first.Name, m.Name)
@@ -88,24 +88,24 @@ func agreedList(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMember
 func checkHealthyVoter(m *model.Member, spec *ClusterSpec, target *v1alpha1.EtcdMember) *stall {
 	l := m.Live.Value
 	entry := slices.IndexFunc(l.List, func(e model.Listed) bool { return e.ID == m.ID.Value })
-	health := membership.Member{
+	health := memberchange.Member{
 		Unknown: !m.Live.Known() || l.NotAsked || l.Denied, Answers: l.Err == "", Votes: !l.Learner, Serves: l.Serves,
 		ListedAsVoter: entry >= 0 && !l.List[entry].Learner,
 	}.Health()
-	switch voters := membership.Voters(l.List); {
-	case health == membership.NotAsked:
+	switch voters := memberchange.Voters(l.List); {
+	case health == memberchange.NotAsked:
 		return newStall(reasonCantAsk, "member %s cannot be queried: %s", m.Name, l.Err)
-	case health == membership.NotAnswering:
+	case health == memberchange.NotAnswering:
 		return newStall(reasonNotHealthy, "member %s does not respond: %s", m.Name, l.Err)
-	case health == membership.Learner:
+	case health == memberchange.Learner:
 		return newStall(reasonNotHealthy, "member %s is a learner", m.Name)
-	case health == membership.NotServing && !membership.QuorumWithout(spec.Replicas, voters):
+	case health == memberchange.NotServing && !memberchange.QuorumWithout(spec.Replicas, voters):
 		return noQuorum(spec, target, voters) // The lack of quorum is why the member does not serve.
-	case health == membership.NotServing:
+	case health == memberchange.NotServing:
 		return newStall(reasonNotHealthy, "member %s does not serve: %s", m.Name, l.ServeErr)
 	case len(l.Alarms) > 0:
 		return newStall(reasonNotHealthy, "member %s reports alarm %s", m.Name, l.Alarms[0].Type)
-	case health == membership.Healthy:
+	case health == memberchange.Healthy:
 		return nil
 	case l.List == nil:
 		return newStall(reasonMembershipDiffers, "member %s does not report the member list: %s", m.Name, l.ListErr)

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
-	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/installscope"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -48,7 +48,7 @@ type MoreParts func(manager.Manager, Shared) []Part
 // Setup registers this package's reconcilers with a manager, and after them the parts that more returns. While a CustomResourceDefinition
 // or the permission to watch a kind is missing, the manager runs without any of them. Setup also keeps the record by which the plugin finds
 // the controller. The caller sets only the agent's image and pull Secret in record.
-func Setup(mgr manager.Manager, o Options, record embedded.Record, more MoreParts) error {
+func Setup(mgr manager.Manager, o Options, record installscope.Record, more MoreParts) error {
 	if err := addToScheme(mgr); err != nil {
 		return err
 	}

@@ -9,14 +9,14 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // These checks report etcd's alarms. An alarm names one member, but affects the whole cluster.
 
 // checkOwnAlarms reports the alarms that a member has raised.
-func (ck *Checker) checkOwnAlarms(m state.Member) {
+func (ck *Checker) checkOwnAlarms(m tally.Member) {
 	for _, alarm := range m.Alarms.Value {
 		switch alarm {
 		case "CORRUPT":
@@ -93,7 +93,7 @@ func (ck *Checker) checkAlarmList() {
 
 // reportAlarmOfRemovedMember reports an alarm whose ID belongs to none of the members. Such an alarm outlives a removal
 // and a restore. witness is a member that reports the alarm.
-func (ck *Checker) reportAlarmOfRemovedMember(a model.Alarm, witness state.Member) {
+func (ck *Checker) reportAlarmOfRemovedMember(a model.Alarm, witness tally.Member) {
 	message := "alarm " + a.Type + " is raised for " + ck.describeUnknownMember(a.MemberID)
 	if a.Type != "NOSPACE" {
 		ck.found.Add(finding.AlarmOfRemovedMember, finding.Warning, "", message, advice.Do("the alarm still affects the "+
@@ -107,7 +107,7 @@ func (ck *Checker) reportAlarmOfRemovedMember(a model.Alarm, witness state.Membe
 
 // describeUnknownMember names a member ID that none of the members is known to have.
 func (ck *Checker) describeUnknownMember(id string) string {
-	if !ck.State.IsMemberListKnown() && ck.State.HasMember(func(m state.Member) bool { return !m.ID.Known() }) {
+	if !ck.State.IsMemberListKnown() && ck.State.HasMember(func(m tally.Member) bool { return !m.ID.Known() }) {
 		return "member " + id
 	}
 	return "member " + id + ", which is no longer in the member list"
@@ -120,7 +120,7 @@ func (ck *Checker) reportSpaceAlarmOf(name string) {
 			continue
 		}
 		message, next := ck.advisor.Quota.DescribeSpaceAlarm(*m.Member)
-		if m.Vote != state.VoteUp && ck.IsOnHosts() {
+		if m.Vote != tally.VoteUp && ck.IsOnHosts() {
 			// Defragmenting another member now could cost the quorum. For pods, package revise orders the repairs.
 			next = advice.Do("first bring "+name+" back (see the other findings). Then run doctor again for the steps that free space and disarm the alarm").
 				That(advice.Waits, name)
@@ -139,7 +139,7 @@ func (ck *Checker) alarmsOf(name string) []string {
 }
 
 // checkStatusErrors reports the errors in a member's status response.
-func (ck *Checker) checkStatusErrors(m state.Member) {
+func (ck *Checker) checkStatusErrors(m tally.Member) {
 	for _, c := range m.Live.Value.Complaints {
 		if !strings.Contains(c, "no leader") { // MemberNotServing reports a missing leader.
 			ck.found.Add(finding.EtcdComplains, finding.Notice, m.Name, "etcd reports: "+c, nil)

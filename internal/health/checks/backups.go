@@ -10,7 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -52,14 +52,14 @@ func (ck *Checker) checkBackups() {
 		see = advice.Do("only the leader's backup sidecar takes snapshots, and no leader is known. Follow the findings about the members first").
 			Do("Then read the sidecars' logs, starting with this one", logs).That(advice.Refers)
 	}
-	old := func(m state.Member) bool { return !m.Created.IsZero() && ck.Now.Sub(m.Created) > backupStart }
+	old := func(m tally.Member) bool { return !m.Created.IsZero() && ck.Now.Sub(m.Created) > backupStart }
 	// If an Etcd resource was created again, the new Leases do not show the backups that are in the store.
 	isRecreated := ck.HasMember(func(m model.Member) bool { return ck.diagnoser.Diagnose(m).Name == diagnosis.RecreatedEmpty })
 	if b.Full.Time.IsZero() && b.Full.Unreadable == "" && !isRecreated && ck.State.HasMember(old) {
 		ck.found.Add(finding.BackupMissing, finding.Warning, "", "there is no full snapshot", see)
 	}
 	// If every pod is new, the sidecars have had no time to take a snapshot, so an older snapshot does not show that backups fail.
-	if ck.State.Len() > 0 && !ck.State.HasMember(func(m state.Member) bool { return !ck.HasNewPod(*m.Member) }) {
+	if ck.State.Len() > 0 && !ck.State.HasMember(func(m tally.Member) bool { return !ck.HasNewPod(*m.Member) }) {
 		taken := facts.Later(b.Full.Time, b.Delta.Time)
 		if taken.Before(ck.State.At(0).PodState.Value.Created) {
 			return // The cluster has just woken up, and took no snapshots while it was hibernated.

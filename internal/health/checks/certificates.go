@@ -9,7 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -54,7 +54,7 @@ func (ck *Checker) checkCertificates() {
 }
 
 // findOwnExpiring returns at most one finding for a member's server and peer certificates, because these are usually issued together.
-func (ck *Checker) findOwnExpiring(m state.Member) []expiry {
+func (ck *Checker) findOwnExpiring(m tally.Member) []expiry {
 	var due []model.Certificate
 	worst := finding.Notice
 	for _, c := range m.Live.Value.Certificates {

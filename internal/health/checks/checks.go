@@ -5,11 +5,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 )
 
 // MemberCheck examines one member.
-type MemberCheck func(*Checker, state.Member)
+type MemberCheck func(*Checker, tally.Member)
 
 // ClusterCheck examines the whole cluster.
 type ClusterCheck func(*Checker)
@@ -70,7 +70,7 @@ var (
 // Result is what one check has found.
 type Result struct {
 	Findings []finding.Finding
-	Effects  state.Effects
+	Effects  tally.Effects
 }
 
 // Earlier tells a check what has been reported before, without giving access to the list of findings.
@@ -86,7 +86,7 @@ type Checker struct {
 	earlier   Earlier
 	// found and effects collect the result of the running check. Both are empty when a check starts.
 	found   finding.List
-	effects state.Effects
+	effects tally.Effects
 }
 
 // NewChecker returns a Checker for the cluster of the diagnoser.
@@ -95,7 +95,7 @@ func NewChecker(dg *diagnosis.Diagnoser, adv *remedy.Advisor, earlier Earlier) C
 }
 
 // RunOnMember runs one check of a member.
-func (ck *Checker) RunOnMember(check MemberCheck, m state.Member) Result {
+func (ck *Checker) RunOnMember(check MemberCheck, m tally.Member) Result {
 	check(ck, m)
 	return ck.takeResult()
 }
@@ -108,11 +108,11 @@ func (ck *Checker) RunOnCluster(check ClusterCheck) Result {
 
 func (ck *Checker) takeResult() Result {
 	result := Result{Findings: ck.found.Take(), Effects: ck.effects}
-	ck.effects = state.Effects{}
+	ck.effects = tally.Effects{}
 	return result
 }
 
 // markUnhealthy adds to the result that a member is unhealthy.
-func (ck *Checker) markUnhealthy(m state.Member, reason, message string) {
-	ck.effects.Unhealthy = append(ck.effects.Unhealthy, state.UnhealthyMember{Name: m.Name, Reason: reason, Message: message})
+func (ck *Checker) markUnhealthy(m tally.Member, reason, message string) {
+	ck.effects.Unhealthy = append(ck.effects.Unhealthy, tally.UnhealthyMember{Name: m.Name, Reason: reason, Message: message})
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -27,7 +27,7 @@ const (
 
 // checkWriteLatency compares a member's write latency with etcd's limits. A small excess is only a notice, because the metrics cover the
 // whole time since etcd started.
-func (ck *Checker) checkWriteLatency(m state.Member) {
+func (ck *Checker) checkWriteLatency(m tally.Member) {
 	var parts []string
 	severity, worst := finding.Notice, time.Duration(0)
 	for _, w := range []struct {
@@ -51,7 +51,7 @@ func (ck *Checker) checkWriteLatency(m state.Member) {
 }
 
 // checkCorruption reports a member whose data was found corrupt by a validation or by the action Verify.
-func (ck *Checker) checkCorruption(m state.Member) {
+func (ck *Checker) checkCorruption(m tally.Member) {
 	details, isCorrupt := ck.describeCorruption(*m.Member)
 	if !isCorrupt {
 		return
@@ -94,7 +94,7 @@ func (ck *Checker) describeCorruption(m model.Member) (details string, isCorrupt
 }
 
 // checkDatabase reports a database that is near its quota.
-func (ck *Checker) checkDatabase(m state.Member) {
+func (ck *Checker) checkDatabase(m tally.Member) {
 	size, sizeKnown := m.DBSize.Get()
 	quota, quotaKnown := m.DBSizeQuota.Get()
 	if sizeKnown && quotaKnown && quota > 0 && float64(size) >= facts.QuotaWarning*float64(quota) {

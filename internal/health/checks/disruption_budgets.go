@@ -6,7 +6,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -15,7 +15,7 @@ import (
 
 // checkDisruptionBudgets reports PodDisruptionBudgets under which no drain can ever finish.
 func (ck *Checker) checkDisruptionBudgets() {
-	var blocked *state.Member
+	var blocked *tally.Member
 	for _, m := range ck.State.Members() {
 		// One finding covers the cluster. Prefer a member on a cordoned node, where a drain may already hang.
 		if facts.IsNeverEvictable(*m.Member) && (blocked == nil || m.Node.Value.Leaving) {

@@ -11,7 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -159,7 +159,7 @@ func (ck *Checker) checkDruidConditions() {
 		return // The conditions are as old as etcd-druid's last update.
 	}
 	lag := "druid's conditions can be a minute old, and count members by their Leases. Rely on this report instead. This notice needs no action"
-	if c, ok := e.Condition("Ready"); ok && c.Status == "True" && ck.State.Quorum().State == state.QuorumIsLost {
+	if c, ok := e.Condition("Ready"); ok && c.Status == "True" && ck.State.Quorum().State == tally.QuorumIsLost {
 		ck.found.Add(finding.DruidDisagrees, finding.Notice, "", fmt.Sprintf("druid's condition Ready is still True (%s)", c.Reason), advice.Do(lag))
 	}
 	if c, ok := e.Condition("AllMembersReady"); ok && c.Status == "True" {
@@ -167,7 +167,7 @@ func (ck *Checker) checkDruidConditions() {
 			if m.Reason == string(finding.HashesDiffer) {
 				continue // The member is ready, and druid does not compare data.
 			}
-			if m.Health == state.Unhealthy || m.Health == state.Syncing || m.Health == state.Missing {
+			if m.Health == tally.Unhealthy || m.Health == tally.Syncing || m.Health == tally.Missing {
 				ck.found.Add(finding.DruidDisagrees, finding.Notice, "", "druid's condition AllMembersReady is still True, but "+m.Name+" is "+string(m.Health), advice.Do(lag))
 				break
 			}
@@ -180,7 +180,7 @@ func (ck *Checker) checkDruidConditions() {
 
 func (ck *Checker) areAllVotersUp() bool {
 	for _, m := range ck.State.Members() {
-		if m.Vote != state.VoteUp {
+		if m.Vote != tally.VoteUp {
 			return false
 		}
 	}
@@ -221,7 +221,7 @@ func (ck *Checker) checkLeases() {
 	for _, m := range ck.State.Members() {
 		lease, known := m.Lease.Get()
 		// Only the member's own response proves that the Lease is wrong. Package members reports a Lease on which the health depends.
-		if ck.Cluster.Key.Kind != model.KindEtcd || m.Basis != model.SourceLive || m.Vote != state.VoteUp {
+		if ck.Cluster.Key.Kind != model.KindEtcd || m.Basis != model.SourceLive || m.Vote != tally.VoteUp {
 			continue
 		}
 		logs := ck.advisor.Druid.CheckSidecar(*m.Member)

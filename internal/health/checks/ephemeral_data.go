@@ -9,7 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 )
 
 // Data on an emptyDir ends with the pod. etcd then starts empty, and the cluster does not take the member back automatically.
@@ -38,7 +38,7 @@ func (ck *Checker) reportUnclaimedData(members []string) {
 		message += ". The member then cannot rejoin automatically"
 	}
 	// A running etcd may have accepted writes before its first readiness probe.
-	mayHaveServed := func(m state.Member) bool {
+	mayHaveServed := func(m tally.Member) bool {
 		return m.IsReady() || m.PodState.Value.Etcd.State == "Running" || !facts.WasNeverReady(m.PodState.Value)
 	}
 	if ck.Cluster.Unmanaged != "" && !ck.State.HasMember(mayHaveServed) {
@@ -46,7 +46,7 @@ func (ck *Checker) reportUnclaimedData(members []string) {
 		return
 	}
 	// All members are ready, so the loss is only a risk. The risk is urgent if a pod may soon be evicted.
-	if !ck.State.HasMember(func(m state.Member) bool { return !m.IsReady() }) {
+	if !ck.State.HasMember(func(m tally.Member) bool { return !m.IsReady() }) {
 		save := advice.Do(keep+" until the data is on a PVC. First save a snapshot", ck.advisor.Connection.SaveAnySnapshot())
 		switch threat := ck.describeEvictionThreat(); {
 		case threat != "":

@@ -9,7 +9,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -180,7 +180,7 @@ func (ck *Checker) describeComparison(c *model.Comparison) string {
 // markDiffering marks a healthy member as unhealthy because its data differs. A member that is down keeps its current reason.
 func (ck *Checker) markDiffering(name string) {
 	for _, m := range ck.State.Members() {
-		if m.Name == name && m.Health == state.Healthy {
+		if m.Name == name && m.Health == tally.Healthy {
 			ck.markUnhealthy(m, string(finding.HashesDiffer), "has different data than the majority")
 		}
 	}

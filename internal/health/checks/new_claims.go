@@ -11,7 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -234,12 +234,12 @@ func describeClaims(members []string, one, several string) string {
 // reportCopiedData reports members that get their data from the others. Only a linearizable read shows that a member has caught up. The
 // message says whether that was verified.
 func (ck *Checker) reportCopiedData(young []string, message string) {
-	unverified := ck.State.HasMember(func(m state.Member) bool {
+	unverified := ck.State.HasMember(func(m tally.Member) bool {
 		published := m.Basis == model.SourceAgent || m.Basis == model.SourceObserver
 		// A status from before the PVC was created describes the old volume.
 		publishedOnClaim := published && m.Published.Value.After(m.Claim.Value.Created)
 		read := m.Basis == model.SourceLive || publishedOnClaim
-		return slices.Contains(young, m.Name) && (!read || m.Health != state.Healthy)
+		return slices.Contains(young, m.Name) && (!read || m.Health != tally.Healthy)
 	})
 	switch message += ". On the new PVC, etcd started without data"; {
 	case ck.State.IsCorrupt(), ck.earlier.HasFinding(func(f finding.Finding) bool { return f.Code == finding.ClusterSplit }): // The member may serve other data.

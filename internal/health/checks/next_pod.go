@@ -13,7 +13,7 @@ import (
 func (ck *Checker) checkNextPod() {
 	stop := safety.Stop{Member: "a member", Next: safety.Start{Pod: ck.Cluster.NextPod, Alone: ck.Size() == 1}}
 	if next := ck.Cluster.NextPod; next != nil {
-		stop.NoNode = next.NoNode
+		stop.NoNode, stop.Data.Ephemeral = next.NoNode, next.MovedData
 	}
 	objection := stop.Check()
 	if objection == nil {
@@ -21,6 +21,9 @@ func (ck *Checker) checkNextPod() {
 	}
 	what, fix, _ := strings.Cut(objection.Message, ". ")
 	fix = cmp.Or(fix, "First let the pod be scheduled, for example by uncordoning its node or by correcting the pod template")
-	ck.found.Add(finding.NextPodFails, finding.Warning, "", what, advice.Do("do not restart any pod. "+fix))
+	if stop.Data.Ephemeral != "" {
+		fix = "Give the pod template the earlier data directory and mounts again"
+	}
+	ck.found.Add(finding.NextPodFails, finding.Warning, "", what, advice.Do("do not restart any pod. "+fix).That(advice.ChangesTemplate))
 	ck.found.SetBrief("a new pod could not start")
 }

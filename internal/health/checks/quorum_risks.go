@@ -9,7 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -20,7 +20,7 @@ import (
 // checkQuorumRisks reports all of these risks. It reports nothing if quorum is lost or the cluster is split.
 func (ck *Checker) checkQuorumRisks() {
 	// During an outage, future risks would distract from the repair.
-	if ck.State.Quorum().State == state.QuorumIsLost || ck.State.IsSplit() {
+	if ck.State.Quorum().State == tally.QuorumIsLost || ck.State.IsSplit() {
 		return
 	}
 	// Endpoints show the version, but neither nodes nor a desired size.
@@ -90,7 +90,7 @@ func (ck *Checker) checkPlacement() {
 	nodes, zones := map[string][]string{}, map[string][]string{}
 	voters := 0
 	for _, m := range ck.State.Members() {
-		if m.Vote == state.VoteNone {
+		if m.Vote == tally.VoteNone {
 			continue
 		}
 		voters++

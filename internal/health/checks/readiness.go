@@ -10,7 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -18,7 +18,7 @@ import (
 // such pods.
 func (ck *Checker) checkPodReadiness() {
 	const unless = " (unless their Service publishes unready pods)" // Services are not read.
-	names, example := map[string][]string{}, map[string]state.Member{}
+	names, example := map[string][]string{}, map[string]tally.Member{}
 	ready := 0
 	for _, m := range ck.State.Members() {
 		p := m.PodState.Value
@@ -83,7 +83,7 @@ func (ck *Checker) checkPodReadiness() {
 
 // findUnreadyContainer returns the container that keeps the pod of a serving member unready. The Name is empty if there is no such
 // container.
-func (ck *Checker) findUnreadyContainer(m state.Member) model.Container {
+func (ck *Checker) findUnreadyContainer(m tally.Member) model.Container {
 	p := m.PodState.Value
 	switch {
 	case p.Ready != "False" || !p.Deleting.IsZero() || ck.DescribeLostNode(*m.Member) != "":
@@ -94,7 +94,7 @@ func (ck *Checker) findUnreadyContainer(m state.Member) model.Container {
 		return p.Other
 	case ck.IsAwaitingFirstProbe(*m.Member):
 		// etcd may have started only seconds ago.
-	case m.Health == state.Healthy && p.Etcd.State == "Running" && ck.Now.Sub(facts.Later(p.ReadySince, p.Etcd.Since)) > facts.StartGrace:
+	case m.Health == tally.Healthy && p.Etcd.State == "Running" && ck.Now.Sub(facts.Later(p.ReadySince, p.Etcd.Since)) > facts.StartGrace:
 		return p.Etcd // The member has responded, so the probe is wrong.
 	}
 	return model.Container{}
@@ -102,10 +102,10 @@ func (ck *Checker) findUnreadyContainer(m state.Member) model.Container {
 
 // isStuckInStartScript reports whether a member responds, although its container's last run has failed after a long time without becoming ready.
 // A start script that runs a provisional etcd causes that. Each restart begins a new grace period, so findUnreadyContainer does not see the member.
-func isStuckInStartScript(m state.Member) bool {
+func isStuckInStartScript(m tally.Member) bool {
 	p := m.PodState.Value
 	last := p.Etcd.Last
-	respondsUnready := m.Health == state.Healthy && p.Ready == "False" && !p.Etcd.Ready && p.Deleting.IsZero()
+	respondsUnready := m.Health == tally.Healthy && p.Ready == "False" && !p.Etcd.Ready && p.Deleting.IsZero()
 	ranUnready := !last.Started.IsZero() && last.Time.Sub(facts.Later(last.Started, p.ReadySince)) > facts.StartGrace/2
 	return respondsUnready && ranUnready && last.ExitCode > 0 && last.ExitCode < 128
 }
@@ -113,7 +113,7 @@ func isStuckInStartScript(m state.Member) bool {
 // failedLogin matches the last message of Bitnami's scripts if their etcdctl does not log in, and etcd requires a login.
 var failedLogin = regexp.MustCompile(`Failed to enable etcd authentication|Timed out waiting for RBAC`)
 
-func (ck *Checker) reportStuckStartScript(m state.Member) {
+func (ck *Checker) reportStuckStartScript(m tally.Member) {
 	c := m.PodState.Value.Etcd
 	message := "etcd responds, but may be only a provisional etcd of the start script, which clients cannot reach. The pod has been unready" +
 		ck.DescribeDuration(m.PodState.Value.ReadySince) + ", and the container " + ck.DescribeContainer(c)

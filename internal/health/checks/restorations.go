@@ -9,7 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -159,7 +159,7 @@ func (ck *Checker) reportLostWrites(m model.Member, recent bool, message, when s
 }
 
 // mayHaveLostWrites reports whether a member that is down still has the volume on which it had a later revision than a serving member has.
-func (ck *Checker) mayHaveLostWrites(down state.Member, serving model.Member) bool {
+func (ck *Checker) mayHaveLostWrites(down tally.Member, serving model.Member) bool {
 	hasOwnData := down.Claim.Value.Phase == "Bound" && !down.HasServedBeforeClaim() && !ck.Cluster.HasLateClaim(down.Member)
 	revision := max(down.Revision.Value, down.HighestRevision.Value)
 	return !down.IsReady() && hasOwnData && serving.Revision.Known() && revision > serving.Revision.Value

@@ -9,7 +9,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -83,7 +83,7 @@ func (ck *Checker) findPublishedDivergence() (ahead, behind *model.Member) {
 		isPublished := m.Basis == model.SourceAgent || m.Basis == model.SourceObserver
 		// A revision and an index from different sources are from different times, and the writes in between would look like different data.
 		isOneSample := m.Revision.Source == m.Basis && m.RaftAppliedIndex.Source == m.Basis && m.ClusterID.Source == m.Basis
-		if isPublished && isOneSample && m.Health == state.Healthy {
+		if isPublished && isOneSample && m.Health == tally.Healthy {
 			serving = append(serving, m.Member)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -149,7 +149,7 @@ func (ck *Checker) locateRollout(s model.StatefulSet) (next, failing int) {
 
 // reportFailingRollout reports an update whose new pods fail while others still have to be replaced. The StatefulSet controller replaces the pod
 // with the highest ordinal first, and waits until it is ready. Without a readiness probe a container counts as ready whenever it runs.
-func (ck *Checker) reportFailingRollout(s model.StatefulSet, after, bad state.Member) {
+func (ck *Checker) reportFailingRollout(s model.StatefulSet, after, bad tally.Member) {
 	message := fmt.Sprintf("the new template fails in %s%s: the container %s", bad.Name, describeImage(bad.PodState.Value.Etcd), ck.DescribeContainer(bad.PodState.Value.Etcd))
 	if bad.PodState.Value.Etcd.State == "Running" {
 		message = fmt.Sprintf("the new template fails in %s%s, which has not been ready%s", bad.Name, describeImage(bad.PodState.Value.Etcd), ck.DescribeDuration(bad.PodState.Value.ReadySince))
@@ -183,12 +183,12 @@ func (ck *Checker) reportFailingRollout(s model.StatefulSet, after, bad state.Me
 }
 
 // failsOnData reports whether a member would fail with any template. An undo would then only bring back a template that the user has left.
-func (ck *Checker) failsOnData(m state.Member) bool {
+func (ck *Checker) failsOnData(m tally.Member) bool {
 	return ck.diagnoser.Diagnose(*m.Member).Has(diagnosis.Unusable)
 }
 
 // isUnplacedByTemplate reports whether no node accepts the first pods of a new template, for a reason that the template can have.
-func (ck *Checker) isUnplacedByTemplate(m state.Member) bool {
+func (ck *Checker) isUnplacedByTemplate(m tally.Member) bool {
 	s := ck.Cluster.Set.Value
 	isPlaced := func(o model.Member) bool {
 		return o.PodState.Value.RevisionHash == s.UpdateRevision && o.PodState.Value.Node != ""

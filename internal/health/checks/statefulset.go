@@ -9,7 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -106,7 +106,7 @@ func (ck *Checker) checkOrderedCreation(s model.StatefulSet) {
 		switch {
 		case m.IsSurplus:
 			// The StatefulSet does not request this pod, so the pod neither has to be created nor delays the creation of another pod.
-		case !known && !m.NoPod && m.Health != state.Missing:
+		case !known && !m.NoPod && m.Health != tally.Missing:
 			return // The pod was not read.
 		case !known, pod.Phase == "Succeeded", pod.Phase == "Failed":
 			missing = append(missing, m.Name)

@@ -7,7 +7,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -20,7 +20,7 @@ func (ck *Checker) checkMixedSettings() {
 	versions, tls := map[string][]string{}, map[bool][]string{}
 	for _, m := range ck.State.Members() {
 		// The values of such a member may be from before the change.
-		if m.Vote == state.VoteUnknown {
+		if m.Vote == tally.VoteUnknown {
 			continue
 		}
 		if v, ok := m.Version.Get(); ok {

@@ -9,7 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -17,7 +17,7 @@ import (
 // next write or restart turns them into a failure.
 
 // checkMountedVolume reports a volume that the member finds read-only or wrong.
-func (ck *Checker) checkMountedVolume(m state.Member) {
+func (ck *Checker) checkMountedVolume(m tally.Member) {
 	if c := m.VolumeReadOnly.Value; c.Status == "True" {
 		ck.markUnhealthy(m, string(finding.DataVolumeReadOnly), cmp.Or(c.Message, "the data volume is read-only"))
 		// The observer has read the same log as the finding that names this cause.
@@ -92,7 +92,7 @@ func (ck *Checker) checkClaims() {
 }
 
 // checkMemberClaims reports a member's PVCs that are missing, replaced or not bound.
-func (ck *Checker) checkMemberClaims(m state.Member) {
+func (ck *Checker) checkMemberClaims(m tally.Member) {
 	c, known := m.Claim.Get()
 	switch running := m.PodState.Value.Phase == "Running"; {
 	case !known && m.NoClaim && running:
@@ -117,7 +117,7 @@ func (ck *Checker) checkMemberClaims(m state.Member) {
 }
 
 // checkClaim reports the state of one PVC. The PVC of a WAL counts like the PVC of the database, because a member needs both.
-func (ck *Checker) checkClaim(m state.Member, c model.Claim) {
+func (ck *Checker) checkClaim(m tally.Member, c model.Claim) {
 	switch unused := m.NoPod || m.IsUnscheduled(); {
 	case !c.Deleting.IsZero() && c.Finalizer != "" && unused:
 		// No running pod uses the PVC, and the member cannot get a new PVC until the old one is gone.

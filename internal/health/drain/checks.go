@@ -7,7 +7,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -20,13 +20,13 @@ type clusterDrain struct {
 	*Cluster
 	isOffline bool
 	// onNode has the members whose pods are on the node.
-	onNode []*state.Member
+	onNode []*tally.Member
 }
 
 // evaluateMember runs all checks for one member on the node.
-func (c *clusterDrain) evaluateMember(m *state.Member) Member {
+func (c *clusterDrain) evaluateMember(m *tally.Member) Member {
 	d := Member{Cluster: c.Key, Name: m.Name, Answer: Yes}
-	for _, check := range []func(*state.Member) *Reason{c.checkStaticPod, c.checkData, c.checkQuorum, c.checkChanges, c.checkBudget, c.checkVolume} {
+	for _, check := range []func(*tally.Member) *Reason{c.checkStaticPod, c.checkData, c.checkQuorum, c.checkChanges, c.checkBudget, c.checkVolume} {
 		if r := check(m); r != nil {
 			d.Reasons = append(d.Reasons, *r)
 			d.Answer = d.Answer.combine(r.Answer)
@@ -36,23 +36,23 @@ func (c *clusterDrain) evaluateMember(m *state.Member) Member {
 }
 
 // evaluateWaitingMember evaluates a member that is down, and whose volume can only be used on the node.
-func (c *clusterDrain) evaluateWaitingMember(m *state.Member) Member {
+func (c *clusterDrain) evaluateWaitingMember(m *tally.Member) Member {
 	r := Reason{CodeVolume, Yes, "the member is down, and volume " + m.Claim.Value.Volume + " can only be used on this node. " +
 		"The member cannot start until the node is back", ""}
 	// The drain stops nothing, but keeps the member from returning. That matters only if the cluster needs the member for a quorum.
 	switch c.Quorum.State {
-	case state.QuorumIsLost:
+	case tally.QuorumIsLost:
 		r.Answer, r.Advice = No, "first bring the member back, because the cluster has no quorum. See "+advice.Plugin("doctor").For(c.Key).Via(c.Route).String()
-	case state.QuorumIsUnknown:
+	case tally.QuorumIsUnknown:
 		r.Answer = Unknown
-	case state.QuorumHeld:
+	case tally.QuorumHeld:
 	}
 	return Member{Cluster: c.Key, Name: m.Name, Answer: r.Answer, Reasons: []Reason{r}}
 }
 
 // checkStaticPod notes that a drain does not evict a static pod. The member still counts as stopped, because a node is drained in order to
 // stop the node.
-func (c *clusterDrain) checkStaticPod(*state.Member) *Reason {
+func (c *clusterDrain) checkStaticPod(*tally.Member) *Reason {
 	if c.Unmanaged != model.StaticPods {
 		return nil
 	}
@@ -60,7 +60,7 @@ func (c *clusterDrain) checkStaticPod(*state.Member) *Reason {
 }
 
 // checkData refuses the drain if the member's data would be lost with the pod.
-func (c *clusterDrain) checkData(m *state.Member) *Reason {
+func (c *clusterDrain) checkData(m *tally.Member) *Reason {
 	const move = "save a snapshot, and move the data to a StatefulSet with a volumeClaimTemplate"
 	switch {
 	case c.Unmanaged == model.StaticPods:
@@ -76,7 +76,7 @@ func (c *clusterDrain) checkData(m *state.Member) *Reason {
 }
 
 // checkQuorum decides whether the cluster keeps quorum while the members on the node are down.
-func (c *clusterDrain) checkQuorum(*state.Member) *Reason {
+func (c *clusterDrain) checkQuorum(*tally.Member) *Reason {
 	q := c.Quorum
 	if q.Voters <= 1 && len(c.Members) <= 1 {
 		return &Reason{CodeOnlyMember, No, "this is the only member, so the cluster would be down until the pod runs again", "drain the node only when downtime is acceptable"}
@@ -106,7 +106,7 @@ func (c *clusterDrain) checkQuorum(*state.Member) *Reason {
 		return &Reason{CodeQuorum, Unknown, "quorum may be lost: only " + text + others, next}
 	case len(c.onNode) > 1 && others == "":
 		return &Reason{CodeQuorum, No, "quorum would be lost: " + joinNames(c.onNode) + " are on this node, and only " + text, "first move them to different nodes"}
-	case q.State == state.QuorumIsLost:
+	case q.State == tally.QuorumIsLost:
 		return &Reason{CodeQuorum, No, "quorum is lost already: only " + text + others, c.adviseDoctor()}
 	default:
 		return &Reason{CodeQuorum, No, "quorum would be lost: only " + text + others, c.adviseDoctor()}
@@ -123,10 +123,10 @@ func (c *clusterDrain) renderAdvice(text string, command advice.Command) string 
 
 // countRemaining counts the voters that certainly serve, and the voters that may serve, while the given members are down. others describes
 // the remaining members that are not known to serve.
-func (c *clusterDrain) countRemaining(down []*state.Member) (healthy, unknown int, others string) {
+func (c *clusterDrain) countRemaining(down []*tally.Member) (healthy, unknown int, others string) {
 	var why []string
 	// If etcd's member list is known, a pod that is not in the list has no vote.
-	known := slices.ContainsFunc(c.Members, func(m state.Member) bool { return m.IsListed })
+	known := slices.ContainsFunc(c.Members, func(m tally.Member) bool { return m.IsListed })
 	for i := range c.Members {
 		m := &c.Members[i]
 		switch {
@@ -136,12 +136,12 @@ func (c *clusterDrain) countRemaining(down []*state.Member) (healthy, unknown in
 			// A member of the source cluster, which this cluster has joined, votes but is managed elsewhere. Its health is not certain.
 			unknown++
 			continue
-		case m.Vote == state.VoteUp:
+		case m.Vote == tally.VoteUp:
 			healthy++
 			continue
-		case m.Vote == state.VoteUnknown:
+		case m.Vote == tally.VoteUnknown:
 			unknown++
-		case m.Vote == state.VoteDown, m.Vote == state.VoteNone:
+		case m.Vote == tally.VoteDown, m.Vote == tally.VoteNone:
 		}
 		why = append(why, m.Name+": "+m.Message)
 	}
@@ -155,7 +155,7 @@ func (c *clusterDrain) countRemaining(down []*state.Member) (healthy, unknown in
 // meanwhile.
 func (c *clusterDrain) canEvictOneByOne() bool {
 	for _, m := range c.onNode {
-		healthy, _, _ := c.countRemaining([]*state.Member{m})
+		healthy, _, _ := c.countRemaining([]*tally.Member{m})
 		budgets := m.Budgets.Value
 		oneAtATime := len(budgets) == 1 && budgets[0].Allowed <= 1
 		// A member whose volume is tied to this node never becomes ready elsewhere, so the drain would hang at the next member.
@@ -168,9 +168,9 @@ func (c *clusterDrain) canEvictOneByOne() bool {
 }
 
 // wasVolumeRead reports whether the PersistentVolume was read. Every volume has a reclaim policy, and a PVC does not show that policy.
-func wasVolumeRead(m *state.Member) bool { return m.Claim.Known() && m.Claim.Value.ReclaimPolicy != "" }
+func wasVolumeRead(m *tally.Member) bool { return m.Claim.Known() && m.Claim.Value.ReclaimPolicy != "" }
 
-func joinNames(members []*state.Member) string {
+func joinNames(members []*tally.Member) string {
 	var all []string
 	for _, m := range members {
 		all = append(all, m.Name)
@@ -179,7 +179,7 @@ func joinNames(members []*state.Member) string {
 }
 
 // checkChanges refuses the drain if something else is about to stop members. The StatefulSet controller ignores PodDisruptionBudgets.
-func (c *clusterDrain) checkChanges(*state.Member) *Reason {
+func (c *clusterDrain) checkChanges(*tally.Member) *Reason {
 	wait := func(what, next string) *Reason {
 		return &Reason{CodeChangeInProgress, No, what, next}
 	}
@@ -215,7 +215,7 @@ func (c *clusterDrain) checkChanges(*state.Member) *Reason {
 }
 
 // checkBudget decides whether the API server allows the eviction. PDBs do not apply to pods that are pending or terminating.
-func (c *clusterDrain) checkBudget(m *state.Member) *Reason {
+func (c *clusterDrain) checkBudget(m *tally.Member) *Reason {
 	pod := m.PodState.Value
 	if c.Unmanaged == model.StaticPods || pod.Phase == "Pending" || !pod.Deleting.IsZero() {
 		return nil
@@ -236,7 +236,7 @@ func (c *clusterDrain) checkBudget(m *state.Member) *Reason {
 }
 
 // checkVolume notes that the member cannot start on another node, or that this is unknown.
-func (c *clusterDrain) checkVolume(m *state.Member) *Reason {
+func (c *clusterDrain) checkVolume(m *tally.Member) *Reason {
 	if !m.Claim.Known() {
 		return nil
 	}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -16,8 +16,8 @@ import (
 // Cluster is the part of a health report on which a drain depends.
 type Cluster struct {
 	*model.Cluster
-	Members []state.Member
-	Quorum  state.Quorum
+	Members []tally.Member
+	Quorum  tally.Quorum
 	Route   advice.Route
 	// IsRolloutFailing is true if the report has the finding RolloutFails. RolloutAdvice is the advice of that finding.
 	IsRolloutFailing bool
@@ -98,7 +98,7 @@ func Evaluate(node string, clusters []Cluster, offline bool, unread ...string) R
 				// The pod is known not to exist, so the drain stops nothing. The next case must not report this pod as unread.
 			case !m.PodState.Known():
 				// A member whose pod was not read may run on this node, unless the member is known not to run at all.
-				if m.Health != state.Missing && m.Health != state.Stopped {
+				if m.Health != tally.Missing && m.Health != tally.Stopped {
 					lost = append(lost, m.Name)
 				}
 			case m.PodState.Value.Node == node && !facts.HasPodEnded(m.PodState.Value):

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -52,7 +52,7 @@ func (fs *Facts) RecentEmptyMajority() model.EmptyMajority {
 // FindBypass returns the quorum that needs members which have started empty while older members were down.
 func (fs *Facts) FindBypass() safety.Bypass {
 	return safety.FindBypass(&fs.Cluster, fs.Size(), fs.Now, func(name string) bool {
-		return fs.State.HasMember(func(m state.Member) bool { return m.Name == name && m.IsReady() })
+		return fs.State.HasMember(func(m tally.Member) bool { return m.Name == name && m.IsReady() })
 	})
 }
 
@@ -60,7 +60,7 @@ func (fs *Facts) FindBypass() safety.Bypass {
 // is enough.
 func (fs *Facts) IsClaimYoung(c model.Claim) bool {
 	younger := ReplacedClaimGap
-	if fs.Cluster.Set.Value.PodManagement == "Parallel" && !fs.State.HasMember(state.Member.IsReady) {
+	if fs.Cluster.Set.Value.PodManagement == "Parallel" && !fs.State.HasMember(tally.Member.IsReady) {
 		younger = time.Minute
 	}
 	since := fs.DataSince(c)

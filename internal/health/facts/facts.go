@@ -2,7 +2,7 @@ package facts
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -13,7 +13,7 @@ type Facts struct {
 	Cluster model.Cluster
 	// State has the conclusions so far. While a member is evaluated, State has only the members before that member. The results of CreationTime,
 	// IsClaimYoung, HasNoSpaceAlarm and IsAnyMemberDown then depend on the order of the members.
-	State state.View
+	State tally.View
 	// Route is how the user has reached the cluster. Commands in advice take the same route.
 	Route advice.Route
 	// IsAnyServing is true if a member has responded to a linearizable read, or if a saved status shows a leader.
@@ -24,7 +24,7 @@ type Facts struct {
 }
 
 // New returns the facts about a cluster.
-func New(c model.Cluster, o Options, concluded state.View) *Facts {
+func New(c model.Cluster, o Options, concluded tally.View) *Facts {
 	fs := &Facts{Options: o, Cluster: c, State: concluded}
 	fs.Route = advice.Route{Kubectl: o.Connection.Kubectl, Endpoints: o.Connection.Endpoints, Members: o.Connection.Flags}
 	if o.ChecksPublished {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -61,7 +61,7 @@ func (fs *Facts) IsAnyEtcdUnready() bool {
 // IsAnyMemberDown reports whether a member is known to be down. It also reads the observations, because later members may not have been
 // evaluated yet.
 func (fs *Facts) IsAnyMemberDown() bool {
-	return fs.IsAnyEtcdUnready() || fs.State.HasMember(func(m state.Member) bool { return !m.IsReady() }) ||
+	return fs.IsAnyEtcdUnready() || fs.State.HasMember(func(m tally.Member) bool { return !m.IsReady() }) ||
 		slices.ContainsFunc(fs.Cluster.Members, func(m model.Member) bool {
 			// A member that is unready only because of an alarm still runs and votes.
 			return m.Ready.Value.Status == "False" && m.Ready.Value.Reason != v1alpha1.ReadyReasonAlarm
@@ -116,12 +116,12 @@ func (fs *Facts) HasNoSpaceAlarm() bool {
 
 // HasAlarm reports whether an alarm is raised, according to the members or to the message of a failed probe.
 func (fs *Facts) HasAlarm(alarm string) bool {
-	return fs.State.HasMember(func(m state.Member) bool {
+	return fs.State.HasMember(func(m tally.Member) bool {
 		if m.Alarms.Known() {
 			return slices.Contains(m.Alarms.Value, alarm)
 		}
 		return strings.Contains(m.PodState.Value.Trouble.Message, alarm)
-	}) || fs.State.HasMember(func(m state.Member) bool {
+	}) || fs.State.HasMember(func(m tally.Member) bool {
 		return slices.ContainsFunc(ListAlarms(m), func(a model.Alarm) bool { return a.Type == alarm })
 	})
 }
@@ -134,9 +134,9 @@ func RespondsWithAlarm(m model.Member, alarm string) bool {
 
 // ListAlarms returns the alarms that a member currently reports for any member ID. The member's own alarms may be
 // missing. The published list of a member that is down may be outdated, and is not used.
-func ListAlarms(m state.Member) []model.Alarm {
+func ListAlarms(m tally.Member) []model.Alarm {
 	isPublished := m.Basis == model.SourceAgent || m.Basis == model.SourceObserver
-	if isPublished && m.Vote == state.VoteUp {
+	if isPublished && m.Vote == tally.VoteUp {
 		return m.OtherAlarms
 	}
 	return m.Live.Value.Alarms

@@ -7,7 +7,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -131,7 +131,7 @@ func (fs *Facts) IsScaledToZero() bool {
 // every member during an alarm. Call LacksHealthyMajority only after the quorum was counted.
 func (fs *Facts) LacksHealthyMajority() bool {
 	hasAlarm := fs.HasNoSpaceAlarm() || fs.HasMember(func(m model.Member) bool { return len(m.Alarms.Value)+len(m.Live.Value.Alarms) > 0 })
-	isQuorumInDoubt := fs.State.Quorum().State != state.QuorumHeld && (fs.IsAnyMemberDown() || !fs.CanServe())
+	isQuorumInDoubt := fs.State.Quorum().State != tally.QuorumHeld && (fs.IsAnyMemberDown() || !fs.CanServe())
 	return fs.IsScaledToZero() || hasAlarm || isQuorumInDoubt
 }
 
@@ -143,7 +143,7 @@ func (fs *Facts) IsFullyHibernated() bool {
 // CountRunning returns the number of members that have a pod, that serve, or that were reached.
 func (fs *Facts) CountRunning() (n int) {
 	for _, m := range fs.State.Members() {
-		if m.PodState.Known() || m.Vote == state.VoteUp || m.Live.Value.Reached {
+		if m.PodState.Known() || m.Vote == tally.VoteUp || m.Live.Value.Reached {
 			n++
 		}
 	}

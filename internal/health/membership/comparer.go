@@ -5,7 +5,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -15,7 +15,7 @@ import (
 // Comparer compares the members of one cluster. Each exported method returns the findings that it has made.
 type Comparer struct {
 	*facts.Facts
-	state     *state.Cluster
+	state     *tally.Cluster
 	diagnoser *diagnosis.Diagnoser
 	advisor   *remedy.Advisor
 	found     finding.List
@@ -28,7 +28,7 @@ type Comparer struct {
 }
 
 // NewComparer returns a Comparer that records its conclusions in s.
-func NewComparer(s *state.Cluster, dg *diagnosis.Diagnoser, adv *remedy.Advisor) Comparer {
+func NewComparer(s *tally.Cluster, dg *diagnosis.Diagnoser, adv *remedy.Advisor) Comparer {
 	return Comparer{Facts: dg.Facts, state: s, diagnoser: dg, advisor: adv, found: finding.NewList(adv.Filter)}
 }
 

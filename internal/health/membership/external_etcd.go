@@ -8,7 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/manual"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -36,7 +36,7 @@ func (cp *Comparer) FindExternalEtcd() (summary string, found []finding.Finding)
 			message += ", but a linearizable read through the proxy fails: " + l.ServeErr
 		}
 		for _, m := range members {
-			cp.state.Members = append(cp.state.Members, state.Member{Member: &m, Health: state.Unknown, Reason: reasonProxy, Message: summary, Vote: state.VoteNone})
+			cp.state.Members = append(cp.state.Members, tally.Member{Member: &m, Health: tally.Unknown, Reason: reasonProxy, Message: summary, Vote: tally.VoteNone})
 		}
 		cp.found.Findings = append(cp.found.Findings, finding.Finding{Code: finding.MemberNotAsked, Severity: finding.Warning, Message: message,
 			Steps: advice.Do("query the members at their own URLs, which are in the proxy's --endpoints", advice.Plugin("doctor --endpoints URL,URL,URL"))})
@@ -46,7 +46,7 @@ func (cp *Comparer) FindExternalEtcd() (summary string, found []finding.Finding)
 	default:
 		return "", nil
 	}
-	cp.state.Quorum.State = state.QuorumIsUnknown
+	cp.state.Quorum.State = tally.QuorumIsUnknown
 	return summary, cp.found.Take()
 }
 

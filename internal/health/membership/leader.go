@@ -10,7 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -19,16 +19,16 @@ import (
 
 // leadSeparately reports whether two leaders are too many for one cluster: they are not connected, they have published one term, or both have led for longer than an
 // outdated role can last.
-func (cp *Comparer) leadSeparately(a, b *state.Member) bool {
+func (cp *Comparer) leadSeparately(a, b *tally.Member) bool {
 	// Metrics show neither a term nor a cluster ID, but the members of one cluster are connected.
 	if a.Live.Value.OverHTTP && b.Live.Value.OverHTTP {
 		return !slices.Contains(a.Live.Value.ActivePeers, b.ID.Value)
 	}
 	isLasting := true
-	for _, m := range []*state.Member{a, b} {
+	for _, m := range []*tally.Member{a, b} {
 		isPublished := m.Basis == model.SourceObserver || m.Basis == model.SourceAgent
 		n := len(m.Transitions)
-		wasElected := n > 0 && m.Transitions[n-1].SubState == string(state.RoleLeader)
+		wasElected := n > 0 && m.Transitions[n-1].SubState == string(tally.RoleLeader)
 		if !isPublished || cp.FreshnessUnknown || m.Ready.Value.Status != "True" || !wasElected {
 			return false
 		}
@@ -40,13 +40,13 @@ func (cp *Comparer) leadSeparately(a, b *state.Member) bool {
 // findLeader records the leader, and reports if there is none or more than one. A former leader that is cut off still claims the role, so
 // the higher term wins, and then the newer Lease.
 func (cp *Comparer) findLeader() {
-	var leaders []*state.Member
+	var leaders []*tally.Member
 	for i := range cp.state.Members {
-		if m := &cp.state.Members[i]; m.Role == state.RoleLeader && m.Vote == state.VoteUp {
+		if m := &cp.state.Members[i]; m.Role == tally.RoleLeader && m.Vote == tally.VoteUp {
 			leaders = append(leaders, m)
 		}
 	}
-	compare := func(a, b *state.Member) int {
+	compare := func(a, b *tally.Member) int {
 		return cmp.Or(cmp.Compare(b.RaftTerm.Or(0), a.RaftTerm.Or(0)), b.Lease.Value.Compare(a.Lease.Value))
 	}
 	slices.SortStableFunc(leaders, compare)
@@ -66,16 +66,16 @@ func (cp *Comparer) findLeader() {
 		}
 		// Pods alone never show a leader, but etcd-druid's Leases do.
 		// mute is true if no source could show a role, so that a missing leader means nothing.
-		mute := cp.Cluster.Key.Kind != model.KindEtcd && !slices.ContainsFunc(cp.state.Members, func(m state.Member) bool {
+		mute := cp.Cluster.Key.Kind != model.KindEtcd && !slices.ContainsFunc(cp.state.Members, func(m tally.Member) bool {
 			showsRole := m.Basis != model.SourcePod && m.Basis != model.SourceNode && m.Basis != ""
 			return m.HasEtcdMember || showsRole
 		})
 		// A member that the user may not query can be the leader.
-		mute = mute || slices.ContainsFunc(cp.state.Members, func(m state.Member) bool { return m.Live.Value.Forbidden })
+		mute = mute || slices.ContainsFunc(cp.state.Members, func(m tally.Member) bool { return m.Live.Value.Forbidden })
 		if n, known := cp.Cluster.Wanted.Get(); len(cp.state.Members) > 0 && (!known || n > 0) && !mute {
 			severity, next := finding.Warning, advice.Do("follow the other findings first. The members elect a leader automatically when a majority of them run and reach each other").That(advice.Refers)
 			// A member serves only while there is a leader. Leases and published roles lag behind an election, and a denied status shows no role.
-			if slices.ContainsFunc(cp.state.Members, func(m state.Member) bool { return m.Vote == state.VoteUp }) {
+			if slices.ContainsFunc(cp.state.Members, func(m tally.Member) bool { return m.Vote == tally.VoteUp }) {
 				if cp.HasAdvancingTask() {
 					return // Tasks move the leadership on purpose.
 				}
@@ -87,7 +87,7 @@ func (cp *Comparer) findLeader() {
 	case 1:
 		cp.state.Leader = leaders[0].Name
 		for i := range cp.state.Members {
-			if m := &cp.state.Members[i]; m.Role == state.RoleLeader && m.Vote != state.VoteUp && m.SubState.Source != model.SourceLive {
+			if m := &cp.state.Members[i]; m.Role == tally.RoleLeader && m.Vote != tally.VoteUp && m.SubState.Source != model.SourceLive {
 				m.Role = "" // The member was the leader when the status was last published.
 			}
 		}
@@ -131,8 +131,8 @@ func (cp *Comparer) findLeader() {
 // is known.
 func (cp *Comparer) findSourceLeader() string {
 	for _, source := range cp.state.Members {
-		if source.SourceCluster && source.ID.Known() && slices.ContainsFunc(cp.state.Members, func(m state.Member) bool {
-			return m.Vote == state.VoteUp && m.Live.Value.Leader == source.ID.Value
+		if source.SourceCluster && source.ID.Known() && slices.ContainsFunc(cp.state.Members, func(m tally.Member) bool {
+			return m.Vote == tally.VoteUp && m.Live.Value.Leader == source.ID.Value
 		}) {
 			return source.Name
 		}

@@ -10,7 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -50,14 +50,14 @@ func (cp *Comparer) compareMemberList() {
 			cp.reportUnlisted(&cp.state.Members[i], from)
 		}
 	}
-	slices.SortStableFunc(cp.state.Members, func(a, b state.Member) int { return model.CompareNatural(a.Name, b.Name) })
+	slices.SortStableFunc(cp.state.Members, func(a, b tally.Member) int { return model.CompareNatural(a.Name, b.Name) })
 	cp.reportBlockedJoins()
 	cp.state.IsMemberListKnown = true
 }
 
 // findBestList returns the member with the most reliable member list, and reports whether there is a list. For a list that
 // was saved beside the objects, the result stands for etcdctl.
-func (cp *Comparer) findBestList() (best state.Member, isKnown bool) {
+func (cp *Comparer) findBestList() (best tally.Member, isKnown bool) {
 	for _, m := range cp.state.Members {
 		if m.Live.Value.List != nil && (!isKnown || hasBetterList(*m.Member, *best.Member)) {
 			best, isKnown = m, true
@@ -65,20 +65,20 @@ func (cp *Comparer) findBestList() (best state.Member, isKnown bool) {
 	}
 	if list := cp.Cluster.SavedList; !isKnown && list != nil {
 		saved := model.Known(model.Live{List: list}, model.SourceMemberList, cp.Now)
-		return state.Member{Member: &model.Member{Name: "etcdctl", Live: saved}}, true
+		return tally.Member{Member: &model.Member{Name: "etcdctl", Live: saved}}, true
 	}
 	return best, isKnown
 }
 
 // reportUnlisted handles a member that is not in the member list, and so has no vote.
-func (cp *Comparer) reportUnlisted(m *state.Member, from state.Member) {
-	if m.Health != state.Missing && m.ClusterID.Source == model.SourceLive && m.ClusterID.Value != from.ClusterID.Value {
+func (cp *Comparer) reportUnlisted(m *tally.Member, from tally.Member) {
+	if m.Health != tally.Missing && m.ClusterID.Source == model.SourceLive && m.ClusterID.Value != from.ClusterID.Value {
 		return // The member belongs to another cluster.
 	}
-	m.Vote = state.VoteNone
+	m.Vote = tally.VoteNone
 	answers := m.Live.Known() && m.Live.Value.Err == ""
 	switch {
-	case m.Health == state.Missing:
+	case m.Health == tally.Missing:
 		// MembersMissing reports this member.
 	case m.SourceCluster:
 		m.Message = "belongs to the source cluster, and is not in the member list"
@@ -92,7 +92,7 @@ func (cp *Comparer) reportUnlisted(m *state.Member, from state.Member) {
 		cp.found.Add(finding.NotInMembership, finding.Warning, m.Name, fmt.Sprintf("responds with ID %s, which %s does not list: the member was removed", m.ID.Or("unknown"), from.Name), advice.Do("a removed member cannot rejoin with the old data. "+
 			"Replace the member's volume while the other members have quorum").That(advice.DiscardsData))
 	default:
-		m.SetHealth(state.Unhealthy, string(finding.MemberNotJoined), from.Name+" does not list the member: the member has not joined, or was removed")
+		m.SetHealth(tally.Unhealthy, string(finding.MemberNotJoined), from.Name+" does not list the member: the member has not joined, or was removed")
 		next := advice.Do("find out why", cp.advisor.Commands.ReadLogs(m.Pod, m.PodState.Value.Etcd.Name))
 		if cp.Cluster.Key.Kind == model.KindEtcd {
 			next = cp.advisor.Druid.CheckSidecar(*m.Member) // The sidecar adds etcd-druid's members to the cluster.
@@ -112,13 +112,13 @@ func (cp *Comparer) matchEntry(entry model.Listed) model.Match {
 
 // isEntryInOtherCluster reports whether the member with an entry's name responds as a member of another cluster.
 func (cp *Comparer) isEntryInOtherCluster(entry model.Listed, clusterID string) bool {
-	return slices.ContainsFunc(cp.state.Members, func(m state.Member) bool {
+	return slices.ContainsFunc(cp.state.Members, func(m tally.Member) bool {
 		return entry.Name != "" && m.Name == entry.Name && m.ClusterID.Source == model.SourceLive && m.ClusterID.Value != clusterID
 	})
 }
 
 // compareEntry compares a member with its entry in the member list.
-func (cp *Comparer) compareEntry(m *state.Member, entry model.Listed) {
+func (cp *Comparer) compareEntry(m *tally.Member, entry model.Listed) {
 	m.IsListed = true
 	if m.SourceCluster {
 		m.CorrectFacts().ID = model.Known(entry.ID, model.SourceLive, cp.Now)
@@ -127,13 +127,13 @@ func (cp *Comparer) compareEntry(m *state.Member, entry model.Listed) {
 	case entry.Name == "":
 		// An entry gets its name only when the member first starts.
 		m.Reason, m.Message = "Unstarted", "is in the member list, but has never started"
-		m.Health = state.Unhealthy
+		m.Health = tally.Unhealthy
 		effect := "the entry counts for the quorum like a member that is down"
 		if entry.Learner {
-			m.Health, m.Vote = state.Syncing, state.VoteNone
+			m.Health, m.Vote = tally.Syncing, tally.VoteNone
 			effect = "no other learner can be added until this learner is promoted"
-		} else if m.Vote != state.VoteUp {
-			m.Vote = state.VoteDown
+		} else if m.Vote != tally.VoteUp {
+			m.Vote = tally.VoteDown
 		}
 		next := advice.Do("start the member. Do not restart any other member until then. If the member's machine is gone, run: etcdctl member remove " + entry.ID).
 			That(advice.RemovesMember)
@@ -146,12 +146,12 @@ func (cp *Comparer) compareEntry(m *state.Member, entry model.Listed) {
 		word := map[bool]string{true: "a learner", false: "a voter"}
 		cp.found.Add(finding.LearnerMismatch, finding.Warning, m.Name, fmt.Sprintf("reports itself as %s, but is in the member list as %s (etcd-io/etcd#18347, #21694)", word[m.Live.Value.Learner], word[entry.Learner]), cp.advisor.Pods.GuardRestart(advice.Do("wait a minute. If the mismatch persists, restart "+
 			"the member while the other members have quorum and none is a learner. As a last resort, replace the member's volume")))
-	case entry.Learner && m.Vote != state.VoteUp:
+	case entry.Learner && m.Vote != tally.VoteUp:
 		// A learner that is down or unknown must not count against the quorum. A member that serves keeps its vote, because only a voter
 		// responds to linearizable reads.
-		m.Vote = state.VoteNone
-		if m.Health == state.Unknown {
-			m.Health, m.Reason, m.Message = state.Syncing, string(v1alpha1.SubStateLearner), "does not vote yet"
+		m.Vote = tally.VoteNone
+		if m.Health == tally.Unknown {
+			m.Health, m.Reason, m.Message = tally.Syncing, string(v1alpha1.SubStateLearner), "does not vote yet"
 		}
 	}
 	if entry.Learner {
@@ -173,19 +173,19 @@ func (cp *Comparer) compareEntry(m *state.Member, entry model.Listed) {
 }
 
 // reportUnmatchedEntry reports an entry of the member list that belongs to no pod, and returns a row for that entry.
-func (cp *Comparer) reportUnmatchedEntry(entry model.Listed, match model.Match, teller string) state.Member {
+func (cp *Comparer) reportUnmatchedEntry(entry model.Listed, match model.Match, teller string) tally.Member {
 	name := cmp.Or(entry.Name, entry.ID)
-	if slices.ContainsFunc(cp.state.Members, func(m state.Member) bool { return m.Name == name }) {
+	if slices.ContainsFunc(cp.state.Members, func(m tally.Member) bool { return m.Name == name }) {
 		name = entry.ID // The name belongs to the member that is running.
 	}
 	why := "no pod matches the member's name or peer URL"
 	if match.Kind == model.EntryOfOtherID {
 		why = cp.state.Members[match.Member].Name + " now runs with another ID"
 	}
-	m := state.Member{
+	m := tally.Member{
 		Member: &model.Member{Name: name, ID: model.Known(entry.ID, model.SourceLive, cp.Now)},
-		Health: state.Unhealthy, Reason: string(finding.MemberWithoutPod), Message: "is in the member list, but " + why,
-		Basis: model.SourceLive, IsListed: true, Vote: state.VoteUnknown, IsSurplus: true,
+		Health: tally.Unhealthy, Reason: string(finding.MemberWithoutPod), Message: "is in the member list, but " + why,
+		Basis: model.SourceLive, IsListed: true, Vote: tally.VoteUnknown, IsSurplus: true,
 	}
 	if tls, known := hasPeerTLS(entry); known {
 		m.CorrectFacts().PeerTLS = model.Known(tls, model.SourceLive, cp.Now)
@@ -193,11 +193,11 @@ func (cp *Comparer) reportUnmatchedEntry(entry model.Listed, match model.Match, 
 	harm := ", and still counts for the quorum"
 	switch {
 	case entry.Learner:
-		m.Vote, m.Role = state.VoteNone, string(v1alpha1.SubStateLearner)
+		m.Vote, m.Role = tally.VoteNone, string(v1alpha1.SubStateLearner)
 		harm = ", and can prevent another learner from joining"
 	case cp.Cluster.PodsRead:
 		// The missing pod proves that the member is down only if the pods were read.
-		m.Vote = state.VoteDown
+		m.Vote = tally.VoteDown
 	}
 	next := advice.Lead("remove the entry from the member list only if that member is permanently gone",
 		cp.advisor.Connection.RunOnMembers("remove-member", entry.ID))
@@ -215,7 +215,7 @@ func (cp *Comparer) reportUnmatchedEntry(entry model.Listed, match model.Match, 
 }
 
 // compareLists compares the member lists that the members report.
-func (cp *Comparer) compareLists(reference state.Member) {
+func (cp *Comparer) compareLists(reference tally.Member) {
 	want := fingerprintList(reference.Live.Value.List)
 	var differ []string
 	for _, m := range cp.state.Members {

@@ -9,7 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -162,7 +162,7 @@ func (cp *Comparer) addMissingMembers(have map[string]bool) {
 			prefix = p // All members have the same prefix, which is Etcd.spec.memberNamePrefix.
 		}
 	}
-	leased := slices.ContainsFunc(cp.state.Members, func(m state.Member) bool { return m.Lease.Known() })
+	leased := slices.ContainsFunc(cp.state.Members, func(m tally.Member) bool { return m.Lease.Known() })
 	added := 0
 	for pod := range cp.Cluster.DesiredPods() {
 		if have[pod] {
@@ -171,19 +171,19 @@ func (cp *Comparer) addMissingMembers(have map[string]bool) {
 		if added++; added > maxMissingRows {
 			break
 		}
-		m := state.Member{
-			Member: &model.Member{Name: prefix + pod, Pod: pod}, Health: state.Missing,
+		m := tally.Member{
+			Member: &model.Member{Name: prefix + pod, Pod: pod}, Health: tally.Missing,
 			Reason: string(finding.MembersMissing), Message: "the member is desired, but none of its objects was found",
 		}
 		switch {
 		case cp.Cluster.PodsRead:
-			m.Vote = state.VoteDown
+			m.Vote = tally.VoteDown
 		case cp.IsScaling(model.ScalingOut) && leased:
-			m.Vote = state.VoteNone // etcd-druid creates the Lease before the pod, so this member has never started.
+			m.Vote = tally.VoteNone // etcd-druid creates the Lease before the pod, so this member has never started.
 		}
 		cp.state.Members = append(cp.state.Members, m)
 	}
-	slices.SortStableFunc(cp.state.Members, func(a, b state.Member) int { return model.CompareNatural(a.Name, b.Name) })
+	slices.SortStableFunc(cp.state.Members, func(a, b tally.Member) int { return model.CompareNatural(a.Name, b.Name) })
 }
 
 // maxMissingRows limits the rows of missing members, in case the number of replicas is mistyped.

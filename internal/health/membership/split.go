@@ -9,7 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -25,7 +25,7 @@ func (cp *Comparer) compareIDs() {
 	ids := map[string][]string{}
 	for _, m := range cp.state.Members {
 		// An outdated status can be from before the cluster was rebuilt, and so proves no split.
-		if m.Vote == state.VoteUnknown {
+		if m.Vote == tally.VoteUnknown {
 			continue
 		}
 		// A Lease proves no split either if it is from before a restart, or if the sidecar has stopped.
@@ -104,10 +104,10 @@ func (cp *Comparer) markMinority(clusters map[string][]string) {
 	for i := range cp.state.Members {
 		m := &cp.state.Members[i]
 		id := m.ClusterID.Value
-		if _, counted := clusters[id]; !counted || id == most || m.Vote == state.VoteUnknown || !cp.isIDCurrent(*m.Member, m.ClusterID.Source) {
+		if _, counted := clusters[id]; !counted || id == most || m.Vote == tally.VoteUnknown || !cp.isIDCurrent(*m.Member, m.ClusterID.Source) {
 			continue
 		}
-		m.Health, m.Reason, m.Message = state.Unhealthy, string(finding.ClusterSplit), "belongs to cluster "+id
+		m.Health, m.Reason, m.Message = tally.Unhealthy, string(finding.ClusterSplit), "belongs to cluster "+id
 		if most != "" {
 			m.Message += ", but most members belong to " + most
 		}
@@ -117,10 +117,10 @@ func (cp *Comparer) markMinority(clusters map[string][]string) {
 // reportClones reports members that share an ID and list only themselves, and returns whether there are any. etcd derives such an ID from
 // its defaults, for example if a snapshot is restored on each machine without --initial-cluster.
 func (cp *Comparer) reportClones() bool {
-	byID := map[string][]*state.Member{}
+	byID := map[string][]*tally.Member{}
 	for i := range cp.state.Members {
 		m := &cp.state.Members[i]
-		if alone := len(m.Live.Value.List) == 1 || (cp.IsFromEtcdFiles() && m.Role == state.RoleLeader); alone && m.ID.Source == model.SourceLive {
+		if alone := len(m.Live.Value.List) == 1 || (cp.IsFromEtcdFiles() && m.Role == tally.RoleLeader); alone && m.ID.Source == model.SourceLive {
 			byID[m.ID.Value] = append(byID[m.ID.Value], m)
 		}
 	}
@@ -130,7 +130,7 @@ func (cp *Comparer) reportClones() bool {
 		}
 		var each []string
 		for _, m := range byID[id] {
-			m.SetHealth(state.Unhealthy, string(finding.ClusterSplit), "is a separate cluster")
+			m.SetHealth(tally.Unhealthy, string(finding.ClusterSplit), "is a separate cluster")
 			name := m.Name
 			if revision, known := m.Revision.Get(); known {
 				name += fmt.Sprint(" at revision ", revision)
@@ -149,7 +149,7 @@ func (cp *Comparer) reportClones() bool {
 // current member list, so such members belong to two clusters. The cluster IDs can still be equal, because --force-new-cluster keeps the
 // ID.
 func (cp *Comparer) reportDisjointLists() bool {
-	lists := func(a, b state.Member) bool {
+	lists := func(a, b tally.Member) bool {
 		return slices.ContainsFunc(a.Live.Value.List, func(l model.Listed) bool { return l.ID == b.ID.Value })
 	}
 	var serving []int
@@ -184,7 +184,7 @@ func (cp *Comparer) reportDisjointLists() bool {
 	for _, i := range serving {
 		m := &cp.state.Members[i]
 		if n := len(views[fingerprintList(m.Live.Value.List)]); n < most || n < model.Quorum(len(serving)) {
-			m.Health, m.Reason, m.Message = state.Unhealthy, string(finding.ClusterSplit), "has a different member list than other healthy members"
+			m.Health, m.Reason, m.Message = tally.Unhealthy, string(finding.ClusterSplit), "has a different member list than other healthy members"
 		}
 	}
 	cp.state.IsSplit, cp.hasSeveralClusters = true, true
@@ -214,8 +214,8 @@ func (cp *Comparer) reportIndependentMembers() {
 		return
 	}
 	var serving []string
-	serves := func(m state.Member) bool {
-		return m.IsReady() || (m.Health == state.Unknown && m.PodState.Value.Etcd.Ready && cp.DescribeLostNode(*m.Member) == "")
+	serves := func(m tally.Member) bool {
+		return m.IsReady() || (m.Health == tally.Unknown && m.PodState.Value.Etcd.Ready && cp.DescribeLostNode(*m.Member) == "")
 	}
 	for _, m := range cp.state.Members {
 		if serves(m) {
@@ -237,7 +237,7 @@ func (cp *Comparer) reportIndependentMembers() {
 	case len(serving) == 1 && cp.Cluster.Unmanaged != "":
 		for i := range cp.state.Members {
 			if m := &cp.state.Members[i]; !m.IsReady() {
-				m.Vote = state.VoteNone // This pod is the predecessor or the successor of the serving pod.
+				m.Vote = tally.VoteNone // This pod is the predecessor or the successor of the serving pod.
 			}
 		}
 	}
@@ -245,7 +245,7 @@ func (cp *Comparer) reportIndependentMembers() {
 
 // mayHavePeers reports whether a member may belong to a cluster of several members. Flags describe only the first start, so what the member
 // has answered or published outranks them. An agent supplies the peers at the start.
-func mayHavePeers(m state.Member) bool {
+func mayHavePeers(m tally.Member) bool {
 	knowsPeers := len(m.Live.Value.List) > 1 || len(m.Voters.Value) > 1 || m.SubState.Value == string(v1alpha1.SubStateFollower)
 	return knowsPeers || !m.PodState.Value.Alone || m.Published.Source == model.SourceAgent
 }

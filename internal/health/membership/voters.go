@@ -3,7 +3,7 @@ package membership
 import (
 	"slices"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -29,11 +29,11 @@ func (cp *Comparer) compareVoters() {
 }
 
 // findAgreedVoters returns the voters that every serving member with a current list names, and one of those members.
-func (cp *Comparer) findAgreedVoters() (voters []model.Listed, witness state.Member) {
+func (cp *Comparer) findAgreedVoters() (voters []model.Listed, witness tally.Member) {
 	for _, m := range cp.state.Members {
 		isCurrent := m.Voters.Known() && m.Voters.Source == m.Basis
 		switch {
-		case m.Vote != state.VoteUp || !isCurrent:
+		case m.Vote != tally.VoteUp || !isCurrent:
 		case witness.Member == nil:
 			voters, witness = slices.Clone(m.Voters.Value), m
 		default:
@@ -48,7 +48,7 @@ func (cp *Comparer) findAgreedVoters() (voters []model.Listed, witness state.Mem
 // listPublishedVoters returns the voters that any serving member with a current list names. It returns nil if there is no such list.
 func (cp *Comparer) listPublishedVoters() (voters []model.Listed) {
 	for _, m := range cp.state.Members {
-		if m.Vote == state.VoteUp && m.Voters.Source == m.Basis {
+		if m.Vote == tally.VoteUp && m.Voters.Source == m.Basis {
 			voters = append(voters, m.Voters.Value...)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/manual"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -76,12 +76,12 @@ func (cp *Comparer) reportControlPlaneGaps() {
 	}
 	// The flags of the member that joined last name all members of that time. The first member names only itself, even if its pod is the
 	// newest. The limit of 2 therefore prefers all members that name a peer, and the creation time decides among them.
-	newest := slices.MaxFunc(cp.state.Members, func(a, b state.Member) int {
+	newest := slices.MaxFunc(cp.state.Members, func(a, b tally.Member) int {
 		return cmp.Or(cmp.Compare(min(len(a.PodState.Value.PeerNames()), 2), min(len(b.PodState.Value.PeerNames()), 2)), a.Created.Compare(b.Created))
 	})
 	gone := slices.Clone(cp.Cluster.PodlessNodes)
 	for _, name := range newest.PodState.Value.PeerNames() {
-		if !slices.Contains(gone, name) && !slices.ContainsFunc(cp.state.Members, func(m state.Member) bool {
+		if !slices.Contains(gone, name) && !slices.ContainsFunc(cp.state.Members, func(m tally.Member) bool {
 			host, _, _ := strings.Cut(m.PodState.Value.Node, ".")
 			// Distributions name a member after its node, sometimes with a suffix. A pod whose node is unknown could be any member.
 			namedAfterNode := host != "" && strings.HasPrefix(name, host)

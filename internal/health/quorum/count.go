@@ -5,7 +5,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -16,7 +16,7 @@ import (
 // Count says why the quorum of one cluster is in its state. The numbers are in state.Cluster.Quorum.
 type Count struct {
 	*facts.Facts
-	state     *state.Cluster
+	state     *tally.Cluster
 	diagnoser *diagnosis.Diagnoser
 	advisor   *remedy.Advisor
 	found     finding.List
@@ -39,7 +39,7 @@ type Count struct {
 }
 
 // Decide counts the votes, and records the quorum in s.
-func Decide(s *state.Cluster, dg *diagnosis.Diagnoser, adv *remedy.Advisor) Count {
+func Decide(s *tally.Cluster, dg *diagnosis.Diagnoser, adv *remedy.Advisor) Count {
 	qc := Count{Facts: dg.Facts, state: s, diagnoser: dg, advisor: adv, found: finding.NewList(adv.Filter)}
 	qc.countVotes()
 	qc.detectNeverFormed()
@@ -58,19 +58,19 @@ func (qc *Count) countVotes() {
 		qc.recountWithoutLaggingStatuses()
 	}
 	// No member serves during an election, but enough responding voters can end the election at any moment.
-	if n := qc.state.CountLeaderless(qc.Now); qc.state.Quorum.State == state.QuorumIsLost && n > 0 && n >= qc.state.Quorum.Needed {
-		qc.state.Quorum.State, qc.Electing = state.QuorumIsUnknown, n
+	if n := qc.state.CountLeaderless(qc.Now); qc.state.Quorum.State == tally.QuorumIsLost && n > 0 && n >= qc.state.Quorum.Needed {
+		qc.state.Quorum.State, qc.Electing = tally.QuorumIsUnknown, n
 	}
 	// If this etcd stores the Kubernetes cluster's own objects, a renewed node Lease is a committed write, which proves a quorum.
-	if q := &qc.state.Quorum; q.State == state.QuorumIsUnknown && q.Healthy+q.Unknown >= q.Needed && qc.HasStoredNodeLease() {
-		q.State = state.QuorumHeld
+	if q := &qc.state.Quorum; q.State == tally.QuorumIsUnknown && q.Healthy+q.Unknown >= q.Needed && qc.HasStoredNodeLease() {
+		q.State = tally.QuorumHeld
 	}
 	if qc.IsFromEtcdFiles() && qc.state.Quorum.Healthy > 0 {
-		qc.state.Quorum.State = state.QuorumHeld // One serving member proves the quorum, even without the member list.
+		qc.state.Quorum.State = tally.QuorumHeld // One serving member proves the quorum, even without the member list.
 	}
 	if qc.state.IsSplit {
 		// Voters of different clusters do not add up to a quorum.
-		qc.state.Quorum.State = state.QuorumIsUnknown
+		qc.state.Quorum.State = tally.QuorumIsUnknown
 	}
 }
 
@@ -82,7 +82,7 @@ func (qc *Count) countWithoutList() {
 	surely := 0
 	for i := range qc.state.Members {
 		m := &qc.state.Members[i]
-		if m.Vote == state.VoteNone {
+		if m.Vote == tally.VoteNone {
 			continue
 		}
 		q.Voters++
@@ -94,14 +94,14 @@ func (qc *Count) countWithoutList() {
 			continue
 		}
 		// A member that is not desired and does not serve may have been removed from the member list.
-		if m.Vote == state.VoteUp || (qc.hasBeenVoter(*m.Member) && !m.IsSurplus) {
+		if m.Vote == tally.VoteUp || (qc.hasBeenVoter(*m.Member) && !m.IsSurplus) {
 			surely++
 		}
 		switch m.Vote {
-		case state.VoteUp:
+		case tally.VoteUp:
 			q.Healthy++
-		case state.VoteDown, state.VoteNone:
-		case state.VoteUnknown:
+		case tally.VoteDown, tally.VoteNone:
+		case tally.VoteUnknown:
 			q.Unknown++
 			qc.unknownMembers = append(qc.unknownMembers, m.Name)
 		}
@@ -114,35 +114,35 @@ func (qc *Count) countWithoutList() {
 	}
 	switch {
 	case q.Voters > 0 && q.Healthy >= q.Needed:
-		q.State = state.QuorumHeld
+		q.State = tally.QuorumHeld
 	case q.Unknown == 0 && q.Healthy > 0 && q.Healthy >= least:
 		// All possible voters are known, and one has responded to a linearizable read, which needs a quorum.
-		q.State = state.QuorumHeld
+		q.State = tally.QuorumHeld
 		// The healthy members are too few for the upper bound, so the report shows the lower bound, which agrees with a held quorum.
 		q.Voters, q.Needed = surely, least
 	case q.Healthy+q.Unknown < least && !qc.state.MayHaveMoreVoters:
-		q.State = state.QuorumIsLost
+		q.State = tally.QuorumIsLost
 	default:
-		q.State = state.QuorumIsUnknown
+		q.State = tally.QuorumIsUnknown
 	}
 }
 
 // recountWithoutLaggingStatuses counts again if quorum seems lost although a member serves, which means that some status is outdated. A member with a
 // ready pod may have returned, or been promoted, since its status was published.
 func (qc *Count) recountWithoutLaggingStatuses() {
-	if q := qc.state.Quorum; q.State != state.QuorumIsLost || q.Healthy == 0 {
+	if q := qc.state.Quorum; q.State != tally.QuorumIsLost || q.Healthy == 0 {
 		return
 	}
 	for i := range qc.state.Members {
 		m := &qc.state.Members[i]
 		restsOnStatus := m.Published.Known() && m.Basis == m.Published.Source
 		// If the failure began after the pod became ready, the pod's readiness is what lags.
-		mayBeBack := m.Vote == state.VoteDown && !m.Ready.Value.Since.After(m.PodState.Value.ReadySince)
-		if restsOnStatus && m.PodState.Value.Etcd.Ready && (mayBeBack || m.Vote == state.VoteNone) {
-			m.Vote = state.VoteUnknown
+		mayBeBack := m.Vote == tally.VoteDown && !m.Ready.Value.Since.After(m.PodState.Value.ReadySince)
+		if restsOnStatus && m.PodState.Value.Etcd.Ready && (mayBeBack || m.Vote == tally.VoteNone) {
+			m.Vote = tally.VoteUnknown
 		}
 	}
-	qc.state.Quorum, qc.unknownMembers = state.Quorum{}, nil
+	qc.state.Quorum, qc.unknownMembers = tally.Quorum{}, nil
 	qc.countWithoutList()
 }
 
@@ -150,7 +150,7 @@ func (qc *Count) recountWithoutLaggingStatuses() {
 func (qc *Count) countByList() {
 	q := &qc.state.Quorum
 	for _, m := range qc.state.Members {
-		if !m.IsListed || m.Vote == state.VoteNone {
+		if !m.IsListed || m.Vote == tally.VoteNone {
 			continue
 		}
 		q.Voters++
@@ -158,10 +158,10 @@ func (qc *Count) countByList() {
 			continue
 		}
 		switch m.Vote {
-		case state.VoteUp:
+		case tally.VoteUp:
 			q.Healthy++
-		case state.VoteDown, state.VoteNone:
-		case state.VoteUnknown:
+		case tally.VoteDown, tally.VoteNone:
+		case tally.VoteUnknown:
 			q.Unknown++
 			qc.unknownMembers = append(qc.unknownMembers, m.Name)
 		}
@@ -175,11 +175,11 @@ func (qc *Count) countByList() {
 	case q.Healthy >= q.Needed, q.Healthy > 0 && qc.MemberList() != nil:
 		// One linearizable read proves a quorum, even if the other members cannot be reached from here. With a list that
 		// was saved beside the objects, no member was read.
-		q.State = state.QuorumHeld
+		q.State = tally.QuorumHeld
 	case q.Healthy == 0 && q.Unknown < q.Needed:
-		q.State = state.QuorumIsLost
+		q.State = tally.QuorumIsLost
 	default:
-		q.State = state.QuorumIsUnknown
+		q.State = tally.QuorumIsUnknown
 	}
 }
 
@@ -219,11 +219,11 @@ func (qc *Count) decideWithSourceCluster(sources, least int) {
 	switch {
 	case q.Healthy > 0 && (q.Unknown == 0 || qc.state.IsMemberListKnown || q.Healthy >= model.Quorum(own)):
 		// Without the member list, a status can lag behind. A healthy minority beside unknown members is then not enough.
-		q.State = state.QuorumHeld
+		q.State = tally.QuorumHeld
 	case q.Healthy+q.Unknown+sources < least && !qc.state.MayHaveMoreVoters:
-		q.State = state.QuorumIsLost
+		q.State = tally.QuorumIsLost
 	default:
-		q.State = state.QuorumIsUnknown
+		q.State = tally.QuorumIsUnknown
 	}
 }
 
@@ -233,8 +233,8 @@ func (qc *Count) countLostMembers() {
 		return
 	}
 	for i := range qc.state.Members {
-		if m := &qc.state.Members[i]; m.Vote == state.VoteUnknown && qc.diagnoser.HasNoData(*m.Member) {
-			m.Vote = state.VoteDown
+		if m := &qc.state.Members[i]; m.Vote == tally.VoteUnknown && qc.diagnoser.HasNoData(*m.Member) {
+			m.Vote = tally.VoteDown
 		}
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -30,18 +30,18 @@ func (qc *Count) Explain() []finding.Finding {
 // reportQuorum reports a quorum that is lost or unknown.
 func (qc *Count) reportQuorum() {
 	switch {
-	case len(qc.state.Members) == 0, qc.HasOnlyLogs() && qc.state.Quorum.State == state.QuorumIsUnknown:
+	case len(qc.state.Members) == 0, qc.HasOnlyLogs() && qc.state.Quorum.State == tally.QuorumIsUnknown:
 		// Nothing here could show a quorum, so "may be lost" would be a false alarm.
 	case qc.UnknownReason.Code != "":
 		qc.found.Add(qc.UnknownReason.Code, qc.UnknownReason.Severity, "", qc.UnknownReason.Message, qc.UnknownReason.Steps)
-	case qc.IsNew && qc.state.Quorum.State == state.QuorumIsLost:
+	case qc.IsNew && qc.state.Quorum.State == tally.QuorumIsLost:
 		qc.found.Add(finding.QuorumLost, finding.Critical, "", qc.describeNeverFormed()+qc.describeLoss(), qc.adviseNeverFormed("fix what keeps the members from starting (see the "+
 			"findings below). The members then form the cluster automatically"))
-	case qc.ScaledDown != nil && qc.state.Quorum.State == state.QuorumIsLost:
+	case qc.ScaledDown != nil && qc.state.Quorum.State == tally.QuorumIsLost:
 		qc.found.Add(finding.QuorumLost, finding.Critical, "", "quorum is lost: no member has been ready"+qc.DescribeDuration(qc.state.Members[0].PodState.Value.ReadySince), qc.ScaledDown.Steps)
 	case qc.IsNew:
 		qc.found.Add(finding.QuorumUnknown, finding.Critical, "", "the cluster may not have formed yet: no member has been ready since the cluster was created"+qc.DescribeAgo(qc.CreationTime()), qc.adviseNeverFormed("fix what keeps the members unready (see the findings below)"))
-	case qc.state.Quorum.State == state.QuorumIsLost:
+	case qc.state.Quorum.State == tally.QuorumIsLost:
 		lost := "quorum is lost"
 		if since := qc.LostSince(); !since.IsZero() {
 			lost = "quorum has been lost" + qc.DescribeDuration(since)
@@ -69,7 +69,7 @@ func (qc *Count) reportQuorum() {
 		qc.found.Add(finding.NoLeaderKnown, finding.Critical, "", fmt.Sprintf("there is no leader now: %d of %d voters respond, and none of them reaches a leader", qc.Electing, qc.state.Quorum.Voters), advice.Do("check again in a few seconds, because the members "+
 			"may be electing a leader. If there is still no leader, the members cannot reach each other at their peer URLs. In that case, check the network and the peer certificates"))
 		qc.found.Last().Supersedes = []finding.Code{finding.NoLeaderKnown} // This finding says more than the earlier one.
-	case qc.state.Quorum.State == state.QuorumIsUnknown && !qc.state.IsSplit:
+	case qc.state.Quorum.State == tally.QuorumIsUnknown && !qc.state.IsSplit:
 		if _, unproven := qc.IsOnlyUnproven(); unproven {
 			return // NotProven says all that is known.
 		}
@@ -153,11 +153,11 @@ func (qc *Count) CanComeBack() bool {
 func (qc *Count) IsOnlyUnproven() (ready int, only bool) {
 	q := qc.state.Quorum
 	for _, m := range qc.state.Members {
-		if m.Vote == state.VoteUnknown && m.Reason == state.ReasonNotProven {
+		if m.Vote == tally.VoteUnknown && m.Reason == tally.ReasonNotProven {
 			ready++
 		}
 	}
-	return ready + q.Healthy, q.State == state.QuorumIsUnknown && !qc.state.IsSplit && ready > 0 && ready+q.Healthy >= q.Needed
+	return ready + q.Healthy, q.State == tally.QuorumIsUnknown && !qc.state.IsSplit && ready > 0 && ready+q.Healthy >= q.Needed
 }
 
 // LostSince returns when the member went down whose failure cost the quorum. It returns zero if that is unknown.
@@ -166,7 +166,7 @@ func (qc *Count) LostSince() time.Time {
 	for _, m := range qc.state.Members {
 		p := m.PodState.Value
 		switch {
-		case m.Vote == state.VoteUp || m.Vote == state.VoteNone:
+		case m.Vote == tally.VoteUp || m.Vote == tally.VoteNone:
 		case p.Ready != "False" || p.ReadySince.IsZero():
 			// This voter may have failed at any time, so the order of the failures is unknown.
 			return time.Time{}
@@ -189,7 +189,7 @@ func (qc *Count) listSilentNodes() []string {
 	var nodes []string
 	members := 0
 	for _, m := range qc.state.Members {
-		if m.Vote == state.VoteUnknown && m.Reason == string(finding.NodeLost) {
+		if m.Vote == tally.VoteUnknown && m.Reason == string(finding.NodeLost) {
 			members++
 			if node := m.PodState.Value.Node; !slices.Contains(nodes, node) {
 				nodes = append(nodes, node)

@@ -7,7 +7,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -28,7 +28,7 @@ func (qc *Count) hasNeverFormed() bool {
 	if b := qc.Cluster.Backups.Value; !b.Full.Time.IsZero() || b.Full.Revision > 0 || !qc.Cluster.Schedule.Value.Last.IsZero() {
 		return false
 	}
-	return !slices.ContainsFunc(qc.state.Members, func(m state.Member) bool {
+	return !slices.ContainsFunc(qc.state.Members, func(m tally.Member) bool {
 		return m.IsReady() || !qc.hasNeverServed(*m.Member, began) || qc.diagnoser.Diagnose(*m.Member).Name == diagnosis.RecreatedEmpty
 	})
 }
@@ -93,11 +93,11 @@ func (qc *Count) isFirstStart(m model.Member, at time.Time) bool {
 // detectNeverFormed sets IsNew for a cluster that has never formed. No alarm can explain the failing probes of such a cluster, so after
 // FormingTime they prove that there is no quorum.
 func (qc *Count) detectNeverFormed() {
-	if qc.state.Quorum.State == state.QuorumHeld || qc.state.IsSplit || qc.Electing > 0 || !qc.hasNeverFormed() {
+	if qc.state.Quorum.State == tally.QuorumHeld || qc.state.IsSplit || qc.Electing > 0 || !qc.hasNeverFormed() {
 		return
 	}
-	if qc.Now.Sub(qc.CreationTime()) > facts.FormingTime && !slices.ContainsFunc(qc.state.Members, func(m state.Member) bool { return m.Vote == state.VoteUnknown && !m.PodState.Value.ReadsWhenReady }) {
-		qc.state.Quorum.State = state.QuorumIsLost
+	if qc.Now.Sub(qc.CreationTime()) > facts.FormingTime && !slices.ContainsFunc(qc.state.Members, func(m tally.Member) bool { return m.Vote == tally.VoteUnknown && !m.PodState.Value.ReadsWhenReady }) {
+		qc.state.Quorum.State = tally.QuorumIsLost
 	}
 	qc.IsNew = true
 }

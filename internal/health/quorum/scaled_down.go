@@ -10,7 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -25,16 +25,16 @@ func (qc *Count) detectScaleDown() {
 	left := slices.DeleteFunc(slices.Clone(qc.state.Members), isScaledAway)
 	setAtSize := qc.Cluster.Key.Kind == model.KindStatefulSet && n != 0 && len(left) == n
 	isExplained := qc.IsNew || (qc.UnknownReason.Code != "" && !qc.IsStarting)
-	if !setAtSize || qc.state.Quorum.State == state.QuorumHeld || isExplained || qc.state.IsSplit {
+	if !setAtSize || qc.state.Quorum.State == tally.QuorumHeld || isExplained || qc.state.IsSplit {
 		return
 	}
 	had, kept := qc.countEarlierReplicas(n)
-	left = slices.DeleteFunc(left, func(m state.Member) bool { return qc.diagnoser.IsDataGone(*m.Member) })
+	left = slices.DeleteFunc(left, func(m tally.Member) bool { return qc.diagnoser.IsDataGone(*m.Member) })
 	needed := model.Quorum(had)
 	scalingHelps := len(left) > 0 && len(left) < needed && len(left)+kept >= needed
 	// The PVCs also remain after a correct scale-down. Blame the scaling only if every member with data has run, and is unready without
 	// another cause.
-	if !scalingHelps || slices.ContainsFunc(left, func(m state.Member) bool {
+	if !scalingHelps || slices.ContainsFunc(left, func(m tally.Member) bool {
 		d := qc.diagnoser.Diagnose(*m.Member)
 		otherCause := m.IsExplained || (d.Weight() >= diagnosis.WeightFatal && !d.Has(diagnosis.Symptom))
 		return m.IsReady() || otherCause || !facts.HasRun(m.PodState.Value.Etcd) || m.NoPod
@@ -47,7 +47,7 @@ func (qc *Count) detectScaleDown() {
 		return
 	}
 	if qc.IsStarting { // The start cannot succeed without the stopped members.
-		qc.IsStarting, qc.UnknownReason, qc.state.Quorum.State = false, finding.Finding{}, state.QuorumIsLost
+		qc.IsStarting, qc.UnknownReason, qc.state.Quorum.State = false, finding.Finding{}, tally.QuorumIsLost
 	}
 	scaleBack := advice.Do("do not delete any PVC. A cluster can shrink only if each member is removed first (etcdctl member remove). "+
 		"Scale up to bring the other members back", qc.advisor.Commands.Scale(had))
@@ -60,14 +60,14 @@ func (qc *Count) detectScaleDown() {
 		Message: fmt.Sprintf("the StatefulSet was scaled down to %d, but %s %d are needed for a quorum", n, evidence, needed),
 	}
 	// An unready pod proves the loss only if its probe needs a quorum.
-	if !slices.ContainsFunc(left, func(m state.Member) bool { return m.Vote == state.VoteUnknown && !m.PodState.Value.ReadsWhenReady }) {
-		qc.state.Quorum.State = state.QuorumIsLost
+	if !slices.ContainsFunc(left, func(m tally.Member) bool { return m.Vote == tally.VoteUnknown && !m.PodState.Value.ReadsWhenReady }) {
+		qc.state.Quorum.State = tally.QuorumIsLost
 	}
 }
 
 // countProvenMembers returns how many of the earlier replicas are known to be members still. The member list shows that, and so does a
 // remaining member that keeps trying to reach a stopped pod. etcd does not try to reach a member that was removed.
-func (qc *Count) countProvenMembers(left []state.Member, had int) int {
+func (qc *Count) countProvenMembers(left []tally.Member, had int) int {
 	sought := map[string]bool{}
 	for _, m := range left {
 		entries := facts.FindLog(*m.Member, m.PodState.Value.Etcd.Name, false)
@@ -94,14 +94,14 @@ func (qc *Count) countProvenMembers(left []state.Member, had int) int {
 }
 
 // hasJustRestarted reports whether a member has only recently become unready, and its etcd has been stopped or started in that time.
-func (qc *Count) hasJustRestarted(m state.Member) bool {
+func (qc *Count) hasJustRestarted(m tally.Member) bool {
 	p := m.PodState.Value
 	isRecent := func(t time.Time) bool { return !qc.FreshnessUnknown && qc.Now.Sub(t) < facts.FormingTime }
 	return isRecent(p.ReadySince) && (p.Etcd.State != "Running" || isRecent(p.Etcd.Since) || !p.Deleting.IsZero())
 }
 
 // isScaledAway reports whether a member is no longer desired, and its pod is gone or terminating. The member's EtcdMember outlives the pod.
-func isScaledAway(m state.Member) bool {
+func isScaledAway(m tally.Member) bool {
 	return m.IsSurplus && (m.NoPod || m.Reason == string(finding.MemberWithoutPod) || !m.PodState.Value.Deleting.IsZero())
 }
 

@@ -8,7 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -20,15 +20,15 @@ import (
 // detectUnknownReason sets UnknownReason if quorum is not proven, but "lost" or "may be lost" would mislead. For example, the cluster is
 // starting, or no member was observed.
 func (qc *Count) detectUnknownReason() {
-	if qc.state.Quorum.State == state.QuorumHeld || qc.state.IsSplit || qc.state.IsCorrupt || len(qc.state.Members) == 0 {
+	if qc.state.Quorum.State == tally.QuorumHeld || qc.state.IsSplit || qc.state.IsCorrupt || len(qc.state.Members) == 0 {
 		return
 	}
-	all := func(is func(state.Member) bool) bool {
-		return !slices.ContainsFunc(qc.state.Members, func(m state.Member) bool { return !is(m) })
+	all := func(is func(tally.Member) bool) bool {
+		return !slices.ContainsFunc(qc.state.Members, func(m tally.Member) bool { return !is(m) })
 	}
 	d, implied := finding.Finding{Code: finding.QuorumUnknown, Severity: finding.Warning}, []finding.Code{finding.NoLeaderKnown}
 	switch {
-	case qc.Cluster.Unmanaged == "" && len(qc.SelectMembers(qc.HasNewPod)) > 0 && all(qc.isStarting) && !all(state.Member.IsReady):
+	case qc.Cluster.Unmanaged == "" && len(qc.SelectMembers(qc.HasNewPod)) > 0 && all(qc.isStarting) && !all(tally.Member.IsReady):
 		// An empty Unmanaged means that the cluster has an Etcd resource or a StatefulSet. At least one new pod is required, because
 		// isStarting also accepts members without a pod. If all members are ready, the start is over, and only the proof of a quorum is
 		// missing.
@@ -46,27 +46,27 @@ func (qc *Count) detectUnknownReason() {
 		implied = append(implied, finding.MemberNotServing, finding.WantedMembersUnsure, finding.MemberNotAsked, finding.PodMissing)
 	case qc.Cluster.PartlyRead && !qc.HasOnlyLogs():
 		d.Brief, d.Message = "not checked", "quorum was not checked: part of the input could not be parsed, and that part may show members that serve"
-	case all(func(m state.Member) bool { return m.Live.Value.Learner }):
+	case all(func(m tally.Member) bool { return m.Live.Value.Learner }):
 		d.Brief, d.Message = "not checked", "quorum was not checked: only a learner was queried, and a learner does not serve reads or the member list"
 		d.Steps = advice.Do("add the URL of another member to --endpoints")
-	case qc.state.Quorum.State == state.QuorumIsLost:
+	case qc.state.Quorum.State == tally.QuorumIsLost:
 		// The cases above can make a working cluster look lost. The cases below must not hide a proven loss.
 		return
 	case qc.HasOnlyLogs(), all(isUnobserved):
 		d.Brief, d.Message = "not checked", "quorum was not checked: there is no response or status from any member, and no sign of an outage"
-	case qc.Cluster.Unmanaged == model.ByEndpoints && all(state.Member.IsSilent):
+	case qc.Cluster.Unmanaged == model.ByEndpoints && all(tally.Member.IsSilent):
 		d.Severity, d.Brief, d.Steps = finding.Critical, "nothing serves", qc.askUnknown()
 		d.Message = "nothing serves at " + plural.Of(len(qc.state.Members), "endpoint") + ": quorum is lost, unless the URLs are wrong or the cluster has other members"
 	default:
 		return
 	}
 	d.Supersedes = implied
-	qc.state.Quorum.State, qc.UnknownReason = state.QuorumIsUnknown, d
+	qc.state.Quorum.State, qc.UnknownReason = tally.QuorumIsUnknown, d
 }
 
 // isStarting reports whether a member's state is normal for a cluster that is starting. If that is true for all members, the advice to wait
 // replaces even "quorum is lost". A sign that waiting will not help therefore makes the result false.
-func (qc *Count) isStarting(m state.Member) bool {
+func (qc *Count) isStarting(m tally.Member) bool {
 	p, hasPod := m.PodState.Get()
 	grows := qc.IsScaling(model.ScalingOut) || (qc.Cluster.Set.Known() && qc.Cluster.Set.Value.Replicas < qc.Size())
 	// A missing pod is normal only for a member that is still to be added. A role in the Lease shows that the member has run before.
@@ -107,16 +107,16 @@ func (qc *Count) isStarting(m state.Member) bool {
 }
 
 // isLeftOver reports whether a member is only the EtcdMember of a deleted StatefulSet. In files only the controller's message shows that.
-func (qc *Count) isLeftOver(m state.Member) bool {
+func (qc *Count) isLeftOver(m tally.Member) bool {
 	deleted := (qc.Cluster.NoSet && m.NoPod) || advice.NoPodsRequested(*m.Member)
 	return qc.Cluster.Key.Kind == model.KindStatefulSet && len(qc.Cluster.MemberTasks) == 0 && !m.PodState.Known() && deleted
 }
 
 // isUnobserved reports whether a member is unknown only because it was not read or queried.
-func isUnobserved(m state.Member) bool {
-	notAsked := m.Live.Value.NotAsked && m.Reason == state.ReasonNotProven
-	if m.Live.Value.NotAsked && m.Vote == state.VoteNone {
+func isUnobserved(m tally.Member) bool {
+	notAsked := m.Live.Value.NotAsked && m.Reason == tally.ReasonNotProven
+	if m.Live.Value.NotAsked && m.Vote == tally.VoteNone {
 		return true // Only the member list shows this learner.
 	}
-	return m.Vote == state.VoteUnknown && (notAsked || slices.Contains([]finding.Code{finding.PodUnread, finding.MembersMissing, finding.MemberNotAsked}, finding.Code(m.Reason)))
+	return m.Vote == tally.VoteUnknown && (notAsked || slices.Contains([]finding.Code{finding.PodUnread, finding.MembersMissing, finding.MemberNotAsked}, finding.Code(m.Reason)))
 }

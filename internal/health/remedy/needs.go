@@ -2,8 +2,8 @@ package remedy
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 )
 
@@ -35,13 +35,13 @@ func (ts *Tasks) NeedsOf(c advice.Command) advice.Need {
 
 func (ts *Tasks) needsOfTask(typ view.Type) advice.Need {
 	effects, needs := procedure.NewState(ts.taskChecker.buildTaskView(typ)).Procedure.Effects(), advice.Login
-	if effects.Has(effect.RestartsPods) {
+	if effects.Has(state.RestartsPods) {
 		needs |= advice.Restart | advice.KeptData | advice.Quorum
 	}
-	if effects.Has(effect.ReplacesData) {
+	if effects.Has(state.ReplacesData) {
 		needs |= advice.NoAlarm
 	}
-	if effects.Has(effect.InterruptsMembers) {
+	if effects.Has(state.InterruptsMembers) {
 		needs |= advice.MembersUp
 	}
 	return needs

@@ -8,7 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -53,7 +53,7 @@ func (od *OriginalData) KeepOnlyCopy(m model.Member) advice.Steps {
 // KeepPossibleOriginal returns the advice for a member that may have other data than younger members. If the member serves and no
 // difference is known, a comparison comes before any outage (safety rule 19).
 func (od *OriginalData) KeepPossibleOriginal(m model.Member, younger []string) advice.Steps {
-	serves := od.State.HasMember(func(o state.Member) bool { return o.Name == m.Name && o.IsReady() })
+	serves := od.State.HasMember(func(o tally.Member) bool { return o.Name == m.Name && o.IsReady() })
 	if !serves || od.State.IsSplit() || od.State.IsCorrupt() {
 		return od.KeepDataOf(m, younger)
 	}

@@ -5,7 +5,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -63,7 +62,7 @@ func checkTask(v *view.View) failedPreconditions {
 	s := state.ForEffects(v, effects)
 	failed := precondition.OfTask(effects).Failures(s, nil)
 	for i := range v.Members {
-		if m := &v.Members[i]; m.Task && effects.Has(effect.RestartsPods) {
+		if m := &v.Members[i]; m.Task && effects.Has(state.RestartsPods) {
 			failed = append(failed, precondition.BeforeStop.Failures(s, m)...)
 		}
 	}

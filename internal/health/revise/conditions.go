@@ -8,7 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -47,7 +47,7 @@ func (rv *reviser) findBroken() (all []brokenCondition) {
 	}
 	always := func(finding.Finding) bool { return true }
 	all = rv.findWorkingTask()
-	if rv.state.Quorum.State == state.QuorumHeld && !rv.CanServe() && !rv.state.IsSplit {
+	if rv.state.Quorum.State == tally.QuorumHeld && !rv.CanServe() && !rv.state.IsSplit {
 		// An alarm can make a whole quorum unready.
 		wait := advice.Do("keep all volumes. The other members have a quorum, so follow their findings first").That(advice.Waits)
 		all = append(all, brokenCondition{need: advice.NoQuorum, instead: wait})
@@ -73,7 +73,7 @@ func (rv *reviser) findBroken() (all []brokenCondition) {
 		add(brokenCondition{need: advice.Peers, fix: "let the members find their peers"}, always)
 	}
 	add(brokenCondition{need: advice.Login, fix: "correct the password"}, rv.showsWrongPassword)
-	if rv.state.Quorum.State == state.QuorumIsLost {
+	if rv.state.Quorum.State == tally.QuorumIsLost {
 		add(brokenCondition{need: advice.Quorum, fix: "regain the quorum"}, func(f finding.Finding) bool { return f.Subject == "" })
 	}
 	if rv.IsOnHosts() { // The procedures for hosts have their own order.
@@ -86,7 +86,7 @@ func (rv *reviser) findBroken() (all []brokenCondition) {
 			back.need = advice.MembersUp
 			add(back, isOwn)
 		}
-		if m.Vote == state.VoteDown {
+		if m.Vote == tally.VoteDown {
 			back.need, back.affects = advice.Quorum, func(f finding.Finding) bool { return rv.isNeededForQuorum(f.Subject) }
 			add(back, isOwn)
 		}
@@ -106,7 +106,7 @@ func (rv *reviser) findWorkingTask() (all []brokenCondition) {
 		leave("do not change anything. The restore stops the members, and starts them again. To follow the restore", rv.isLeftToRestore)
 	}
 	// Stopping the only member costs the quorum on purpose.
-	isOutage := rv.state.Quorum.State == state.QuorumIsLost && rv.Size() > 1
+	isOutage := rv.state.Quorum.State == tally.QuorumIsLost && rv.Size() > 1
 	if found && rv.IsTaskAdvancing(t) && !isOutage {
 		for i, f := range rv.findings {
 			rv.findings[i].IsLeftToTask = rv.isLeftToTask(f, t)
@@ -178,8 +178,8 @@ func isCriticalAlarm(f finding.Finding) bool {
 }
 
 // isDownApartFromAlarm reports whether a member is down for a reason of its own.
-func (rv *reviser) isDownApartFromAlarm(m state.Member) bool {
-	if isDown := m.Vote == state.VoteDown || (m.Vote == state.VoteNone && m.Health == state.Unhealthy); !isDown {
+func (rv *reviser) isDownApartFromAlarm(m tally.Member) bool {
+	if isDown := m.Vote == tally.VoteDown || (m.Vote == tally.VoteNone && m.Health == tally.Unhealthy); !isDown {
 		return false
 	}
 	d := rv.diagnoser.Diagnose(*m.Member)
@@ -189,7 +189,7 @@ func (rv *reviser) isDownApartFromAlarm(m state.Member) bool {
 
 // isNeededForQuorum reports whether a member is up, and the other members that are up are too few for a quorum.
 func (rv *reviser) isNeededForQuorum(name string) bool {
-	isUp := slices.ContainsFunc(rv.state.Members, func(m state.Member) bool { return m.Name == name && m.Vote == state.VoteUp })
+	isUp := slices.ContainsFunc(rv.state.Members, func(m tally.Member) bool { return m.Name == name && m.Vote == tally.VoteUp })
 	q := rv.state.Quorum
 	return isUp && q.Healthy <= q.Needed && q.Healthy < q.Voters
 }

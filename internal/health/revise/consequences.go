@@ -6,7 +6,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 )
 
 // One fault causes several findings, and a user who gets a step for each of them may take the wrong one. A consequence therefore stays in
@@ -42,7 +42,7 @@ func (rv *reviser) isExplainedBy(f, cause finding.Finding) bool {
 	}
 	m := rv.Cluster.Member(f.Subject)
 	onlyLacksPeers := m != nil && f.Rank == finding.RankConsequence && (f.Cause == "" || rv.diagnoser.Diagnose(*m).IsAboutPeers())
-	return onlyLacksPeers && rv.state.Quorum.State == state.QuorumIsLost && cause.Rank >= finding.RankLogged
+	return onlyLacksPeers && rv.state.Quorum.State == tally.QuorumIsLost && cause.Rank >= finding.RankLogged
 }
 
 // silenceConsequences removes the advice of each finding whose cause has a step to take.
@@ -87,7 +87,7 @@ func (rv *reviser) followsFrom(f, cause finding.Finding) bool {
 		return isCriticalAlarm(cause) || finding.UrgencyOf(cause.Code) == finding.UrgencyIntegrity
 	case cause.Code == finding.MembersSurplus:
 		// The pod of a member that was scaled away is not expected to exist.
-		isScaledAway := func(m state.Member) bool { return m.Name == f.Subject && m.IsSurplus && m.NoPod }
+		isScaledAway := func(m tally.Member) bool { return m.Name == f.Subject && m.IsSurplus && m.NoPod }
 		return f.Severity != finding.Critical && slices.ContainsFunc(rv.state.Members, isScaledAway)
 	case cause.Code == finding.QuorumUnknown && rv.count.IsStarting:
 		return f.IsMemberFailure() || slices.Contains(ofFailure, f.Code)
@@ -100,13 +100,13 @@ func (rv *reviser) followsFrom(f, cause finding.Finding) bool {
 		return len(f.Steps) == 1 && f.Steps[0].Script() != "" && f.Steps[0].Script() == cause.Steps[0].Script()
 	case f.Code == finding.ClaimYoung:
 		// The data of the only member cannot be examined until the member starts.
-		return f.Severity == finding.Warning && rv.Size() == 1 && rv.state.Quorum.State == state.QuorumIsLost
+		return f.Severity == finding.Warning && rv.Size() == 1 && rv.state.Quorum.State == tally.QuorumIsLost
 	case f.Code == finding.VolumeMismatch && f.Subject == cause.Subject:
 		return rv.diagnoser.Diagnose(*rv.Cluster.Member(f.Subject)).Name == diagnosis.WrongVolume
 	case f.Subject == cause.Subject:
 		return isSymptom
 	}
 	// Without a quorum, a member that runs does not serve either.
-	onlyLacksQuorum := isSymptom && f.Rank == finding.RankConsequence && rv.state.Quorum.State == state.QuorumIsLost
+	onlyLacksQuorum := isSymptom && f.Rank == finding.RankConsequence && rv.state.Quorum.State == tally.QuorumIsLost
 	return onlyLacksQuorum && cause.Rank >= finding.RankLogged
 }

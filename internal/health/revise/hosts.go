@@ -10,7 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/manual"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/quorum"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -26,12 +26,12 @@ func (rv *reviser) adviseOnHosts() {
 	}
 	// If enough pods are ready and only the proof of a quorum is missing, the API server probably works.
 	_, enoughReady := rv.count.IsOnlyUnproven()
-	noAPIServer := rv.Cluster.Unmanaged == model.StaticPods && rv.state.Quorum.State != state.QuorumHeld && !enoughReady
+	noAPIServer := rv.Cluster.Unmanaged == model.StaticPods && rv.state.Quorum.State != tally.QuorumHeld && !enoughReady
 	for i := range rv.findings {
 		f := &rv.findings[i]
 		// m stays zero for a finding about the whole cluster.
 		var m model.Member
-		if k := slices.IndexFunc(rv.state.Members, func(m state.Member) bool { return m.Name == f.Subject }); k >= 0 {
+		if k := slices.IndexFunc(rv.state.Members, func(m tally.Member) bool { return m.Name == f.Subject }); k >= 0 {
 			m = *rv.state.Members[k].Member
 		}
 		next := f.Steps
@@ -138,7 +138,7 @@ func (rv *reviser) describeFirstRepair() string {
 // mayBeLastSurvivor reports whether there are only the logs of a minority, and this member is still trying to reach peers at the end of its
 // log.
 func (rv *reviser) mayBeLastSurvivor(m model.Member) bool {
-	if !rv.HasOnlyLogs() || rv.state.Quorum.State != state.QuorumIsUnknown || !facts.IsSeekingLeader(m) || rv.Cluster.PartlyRead {
+	if !rv.HasOnlyLogs() || rv.state.Quorum.State != tally.QuorumIsUnknown || !facts.IsSeekingLeader(m) || rv.Cluster.PartlyRead {
 		return false
 	}
 	others := rv.SelectOthers(m, func(o model.Member) bool { return len(o.Logs) > 0 })

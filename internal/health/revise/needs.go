@@ -5,7 +5,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 )
 
@@ -13,7 +13,7 @@ import (
 
 // withholdRepairs removes the commands of every repair that lacks a condition. A condition that is unknown holds, and the step names it.
 func (rv *reviser) withholdRepairs() {
-	isQuorumUnknown := rv.state.Quorum.State == state.QuorumIsUnknown
+	isQuorumUnknown := rv.state.Quorum.State == tally.QuorumIsUnknown
 	if len(rv.broken) == 0 && !isQuorumUnknown {
 		return
 	}
@@ -96,6 +96,7 @@ func (rv *reviser) needsOf(f finding.Finding, step advice.Step) advice.Need {
 	// Deleting the pod of a member that is down stops no member, and a new template may be what lets the pod start.
 	need(advice.Peers, has(advice.ChangesPods))
 	need(advice.PodsStart, has(advice.ChangesPods) && !f.Steps.ChangeTemplate())
+	need(advice.PodsStart, step.AddsPods(rv.Cluster.Set.Value.Replicas) && !f.Steps.ChangeTemplate())
 	need(advice.KeptData, has(advice.ChangesPods) && !f.Steps.ChangeTemplate() && slices.ContainsFunc(step.Pods, rv.mayLoseData))
 	// The commands of notices are not urgent, and many of them roll the pods.
 	need(advice.KeptData, f.Severity == finding.Notice && f.Task == "" && has(advice.UsesAPIServer) && !f.Steps.Has(advice.ChangesPods))

@@ -6,7 +6,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 )
 
 // One fault causes many findings. Users act on the first finding, and the headline names only one cause, so the root cause must come first.
@@ -42,7 +42,7 @@ func (rv *reviser) sortFindings() {
 
 // deriveRank returns how near a finding is to the root cause, from the code and the state of the member.
 func (rv *reviser) deriveRank(f finding.Finding) finding.Rank {
-	i := slices.IndexFunc(rv.state.Members, func(m state.Member) bool { return m.Name == f.Subject })
+	i := slices.IndexFunc(rv.state.Members, func(m tally.Member) bool { return m.Name == f.Subject })
 	if i < 0 || rv.state.Members[i].IsReady() || f.Severity == finding.Notice {
 		return finding.RankUnrelated
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/quorum"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 )
 
 // Each check sees only its own subject, so the collected findings can repeat or contradict each other. This file runs the revisions that
@@ -15,7 +15,7 @@ import (
 // reviser holds the findings of one cluster while they are revised.
 type reviser struct {
 	*facts.Facts
-	state     *state.Cluster
+	state     *tally.Cluster
 	diagnoser *diagnosis.Diagnoser
 	advisor   *remedy.Advisor
 	count     *quorum.Count
@@ -25,7 +25,7 @@ type reviser struct {
 }
 
 // Findings returns the final findings, worst first. It reuses the slice that it is given.
-func Findings(found []finding.Finding, s *state.Cluster, count *quorum.Count, dg *diagnosis.Diagnoser, adv *remedy.Advisor) []finding.Finding {
+func Findings(found []finding.Finding, s *tally.Cluster, count *quorum.Count, dg *diagnosis.Diagnoser, adv *remedy.Advisor) []finding.Finding {
 	rv := reviser{Facts: dg.Facts, state: s, diagnoser: dg, advisor: adv, count: count, findings: found}
 	rv.supersedeFindings()
 	if rv.IsFullyHibernated() {

@@ -8,7 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -38,7 +38,7 @@ func (rv *reviser) attributeToHolds() {
 		found := finding.Finding{Code: code, Severity: finding.Warning, Subject: m.Name, Message: brief + details, Brief: brief, Rank: finding.RankStoppedByTask}
 		at := slices.IndexFunc(rv.findings, func(f finding.Finding) bool { return f.Subject == m.Name && f.Severity == finding.Warning })
 		// If the member still votes, its warning is about something other than being down, and must stay.
-		if at < 0 || m.Vote == state.VoteUp {
+		if at < 0 || m.Vote == tally.VoteUp {
 			rv.findings = append(rv.findings, found)
 			continue
 		}
@@ -111,7 +111,7 @@ func (rv *reviser) attributeToTask() {
 // isRestoring reports whether a restore explains why the cluster is down. While a quorum serves, failures have other causes.
 func (rv *reviser) isRestoring() bool {
 	t, _ := rv.FindActiveTask()
-	return t.Type == "restore" && !t.Abandoned && rv.state.Quorum.State != state.QuorumHeld
+	return t.Type == "restore" && !t.Abandoned && rv.state.Quorum.State != tally.QuorumHeld
 }
 
 // causedByRestore are the findings that every restore can cause while it stops and starts the members.

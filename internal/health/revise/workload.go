@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -33,7 +33,7 @@ func (rv *reviser) describeWorkload() safety.Workload {
 	for _, m := range rv.state.Members {
 		pod, hasPod := m.PodState.Get()
 		isRunning := pod.Etcd.Ready && rv.DescribeLostNode(*m.Member) == ""
-		isUp := m.IsReady() || (m.Vote == state.VoteUnknown && isRunning)
+		isUp := m.IsReady() || (m.Vote == tally.VoteUnknown && isRunning)
 		staysUnready := pod.Etcd.Probed || !facts.HasRun(pod.Etcd)
 		w.Members = append(w.Members, safety.WorkloadMember{
 			Pod: m.Pod, Node: pod.Node, IsDown: !isUp, IsHealthy: m.IsReady() && m.Claim.Value.Deleting.IsZero(),

@@ -8,7 +8,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -210,7 +210,7 @@ func (sm *summarizer) buildHeadline(causes []finding.Finding) Headline {
 	switch {
 	case sm.State.IsSplit():
 		h.Voters, h.ShortVoters = "", ""
-	case sm.HasOnlyLogs() && q.State == state.QuorumIsUnknown:
+	case sm.HasOnlyLogs() && q.State == tally.QuorumIsUnknown:
 		h.Voters, h.ShortVoters = "a log does not show the quorum", "only logs"
 	case sm.count.UnknownReason.Brief != "":
 		h.Quorum, h.ShortQuorum = sm.count.UnknownReason.Brief, sm.count.UnknownReason.Brief
@@ -225,16 +225,16 @@ func (sm *summarizer) buildHeadline(causes []finding.Finding) Headline {
 		} else if !sm.Offline && !sm.IsQueryUseless() {
 			h.Voters, h.ShortVoters = h.Voters+" (add --live)", h.ShortVoters+" (add --live)"
 		}
-	case sm.count.IsNew && q.State == state.QuorumIsLost:
+	case sm.count.IsNew && q.State == tally.QuorumIsLost:
 		h.ShortQuorum, h.Quorum = "never formed", "never formed"
 	case sm.count.IsNew:
 		h.Quorum = "never ready"
-	case q.State == state.QuorumIsLost:
+	case q.State == tally.QuorumIsLost:
 		h.ShortQuorum = "no quorum"
 		h.Quorum = h.ShortQuorum + sm.DescribeDuration(sm.count.LostSince())
 	case sm.count.Electing > 0:
 		h.Quorum = "no leader now"
-	case q.State == state.QuorumIsUnknown:
+	case q.State == tally.QuorumIsUnknown:
 		h.Quorum = "quorum may be lost"
 	}
 	if h.Quorum == "" && sm.isRefusingWrites() {

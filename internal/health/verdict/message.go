@@ -6,7 +6,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -28,7 +28,7 @@ func (sm *summarizer) writeMessage(causes []finding.Finding) string {
 		parts = nil // The voters of two clusters do not add up.
 	case sm.count.IsNew:
 		parts[0] += " has never been reached"
-	case sm.State.Quorum().State == state.QuorumIsLost:
+	case sm.State.Quorum().State == tally.QuorumIsLost:
 		if since := sm.count.LostSince(); since.IsZero() {
 			parts[0] += " is lost"
 		} else {
@@ -36,7 +36,7 @@ func (sm *summarizer) writeMessage(causes []finding.Finding) string {
 		}
 	case sm.count.Electing > 0:
 		parts[0] += ", no leader now"
-	case sm.State.Quorum().State == state.QuorumIsUnknown:
+	case sm.State.Quorum().State == tally.QuorumIsUnknown:
 		parts[0] += " may be lost"
 	}
 	if len(parts) > 0 && (sm.Cluster.Unmanaged == model.StaticPods || sm.Cluster.Unmanaged == model.OwnPods || sm.Cluster.Unmanaged == model.NotInPods) {
@@ -74,7 +74,7 @@ func (sm *summarizer) writeMessage(causes []finding.Finding) string {
 func (sm *summarizer) describeVoters() string {
 	q, by := sm.State.Quorum(), ""
 	rests := func(on model.Source) bool {
-		return sm.State.HasMember(func(m state.Member) bool { return m.Basis == on && m.Vote == state.VoteUp })
+		return sm.State.HasMember(func(m tally.Member) bool { return m.Basis == on && m.Vote == tally.VoteUp })
 	}
 	switch { // These sources verify neither roles nor replication.
 	case rests(model.SourcePod):
@@ -91,7 +91,7 @@ func (sm *summarizer) describeVoters() string {
 	}
 	if sm.isListDenied() {
 		text := fmt.Sprintf("%d of %d endpoints %s, quorum", q.Healthy, q.Voters, how)
-		if q.State == state.QuorumHeld {
+		if q.State == tally.QuorumHeld {
 			text += " holds"
 		}
 		return text
@@ -116,12 +116,12 @@ func (sm *summarizer) describeMissingAccess() string {
 		return notQueried
 	case sm.isListDenied():
 		return "etcd denies access, so the member list is unknown"
-	case sm.State.HasMember(func(m state.Member) bool { return m.Live.Value.Denied && !m.Live.Value.LoginUnanswered }):
+	case sm.State.HasMember(func(m tally.Member) bool { return m.Live.Value.Denied && !m.Live.Value.LoginUnanswered }):
 		// A login that got no response is not a denial of access.
 		return "etcd denies access"
-	case sm.Cluster.Unmanaged == "" && sm.State.HasMember(func(m state.Member) bool { return m.Live.Value.NoCredentials }):
+	case sm.Cluster.Unmanaged == "" && sm.State.HasMember(func(m tally.Member) bool { return m.Live.Value.NoCredentials }):
 		return notQueried + ", because there is no client certificate"
-	case sm.State.HasMember(func(m state.Member) bool { return m.Basis == model.SourcePod && facts.IsObserverDenied(*m.Member) }):
+	case sm.State.HasMember(func(m tally.Member) bool { return m.Basis == model.SourcePod && facts.IsObserverDenied(*m.Member) }):
 		return "the controller has no access to etcd"
 	}
 	return ""
@@ -129,7 +129,7 @@ func (sm *summarizer) describeMissingAccess() string {
 
 // isListDenied reports whether only the given endpoints are known, since etcd has denied the member list. There can be more voters.
 func (sm *summarizer) isListDenied() bool {
-	return sm.Cluster.Unmanaged == model.ByEndpoints && !sm.State.IsMemberListKnown() && sm.State.HasMember(func(m state.Member) bool { return m.Live.Value.Denied })
+	return sm.Cluster.Unmanaged == model.ByEndpoints && !sm.State.IsMemberListKnown() && sm.State.HasMember(func(m tally.Member) bool { return m.Live.Value.Denied })
 }
 
 const mayLackMembers = "the endpoint status omits members that are down"
@@ -144,8 +144,8 @@ func (sm *summarizer) describeVoterHealth() string {
 	how := "healthy"
 	for _, m := range sm.State.Members() {
 		switch {
-		case m.Vote != state.VoteUp:
-		case m.Health != state.Healthy:
+		case m.Vote != tally.VoteUp:
+		case m.Health != tally.Healthy:
 			return respond
 		case m.Basis == model.SourcePod, m.Basis == model.SourceNode:
 			how = "ready"

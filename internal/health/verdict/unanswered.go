@@ -6,7 +6,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -63,16 +63,16 @@ func explainFailedQuery(fs *facts.Facts) (message string, next advice.Steps) {
 
 // WithholdHealth makes the members Unknown that only look healthy, if no member could be queried. Under the verdict Unknown, that also
 // applies to the quorum.
-func WithholdHealth(fs *facts.Facts, s *state.Cluster, v Verdict) {
+func WithholdHealth(fs *facts.Facts, s *tally.Cluster, v Verdict) {
 	if fs.FailedQuery == nil {
 		return
 	}
 	if q := &s.Quorum; v == Unknown {
-		q.State, q.Healthy, q.Unknown = state.QuorumIsUnknown, 0, q.Unknown+q.Healthy
+		q.State, q.Healthy, q.Unknown = tally.QuorumIsUnknown, 0, q.Unknown+q.Healthy
 	}
 	for i := range s.Members {
-		if m := &s.Members[i]; m.Health == state.Healthy {
-			m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "could not be queried: "+fs.FailedQuery.Err)
+		if m := &s.Members[i]; m.Health == tally.Healthy {
+			m.SetHealth(tally.Unknown, string(finding.MemberNotAsked), "could not be queried: "+fs.FailedQuery.Err)
 		}
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/quorum"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -121,9 +121,9 @@ func decideVerdict(fs *facts.Facts, findings []finding.Finding) (Verdict, findin
 		worst = findings[0]
 	}
 	switch q := fs.State.Quorum(); {
-	case fs.State.IsSplit() || fs.State.IsCorrupt() || q.State == state.QuorumIsLost:
+	case fs.State.IsSplit() || fs.State.IsCorrupt() || q.State == tally.QuorumIsLost:
 		return Unhealthy, worst.Code
-	case q.State == state.QuorumIsUnknown, isOnlyUnanswered(fs, worst):
+	case q.State == tally.QuorumIsUnknown, isOnlyUnanswered(fs, worst):
 		return Unknown, worst.Code
 	case worst.Severity != finding.Notice:
 		return Degraded, worst.Code

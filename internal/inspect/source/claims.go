@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/podname"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -20,7 +20,7 @@ func (b *builder) podsAndClaims(c *cluster) {
 	pods := map[string]*podObject{}
 	for _, p := range b.podsOf[key] {
 		name := p.Metadata.Name.Value
-		if podname.TrimOrdinal(name) == c.Key.Name {
+		if podspec.TrimOrdinal(name) == c.Key.Name {
 			pods[name] = p
 			c.member(name)
 		}

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/source"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
@@ -159,16 +159,16 @@ func readAndJudge(t *testing.T, data []byte) {
 			}
 			switch r.Verdict {
 			case verdict.Healthy:
-				if r.Quorum.State != state.QuorumHeld || r.Quorum.Healthy < r.Quorum.Needed || r.Reason != "" {
+				if r.Quorum.State != tally.QuorumHeld || r.Quorum.Healthy < r.Quorum.Needed || r.Reason != "" {
 					t.Errorf("Healthy, with quorum %+v and reason %q", r.Quorum, r.Reason)
 				}
 				for _, m := range r.Members {
-					if m.Health != state.Healthy {
+					if m.Health != tally.Healthy {
 						t.Errorf("Healthy, and %s is %s", m.Name, m.Health)
 					}
 				}
 			case verdict.Degraded:
-				if r.Quorum.State != state.QuorumHeld {
+				if r.Quorum.State != tally.QuorumHeld {
 					t.Errorf("Degraded, with quorum %+v", r.Quorum)
 				}
 			case verdict.Unhealthy, verdict.Unknown, verdict.Hibernated:

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/podname"
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -98,7 +98,7 @@ func podSet(p *podObject) (string, bool) {
 		return "", false
 	}
 	name := p.Metadata.Name.Value
-	if base := podname.TrimOrdinal(name); base != name {
+	if base := podspec.TrimOrdinal(name); base != name {
 		return base, true
 	}
 	return "", false

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/holder"
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -83,7 +83,7 @@ func memberLease(o *leaseObject) (model.Member, []model.Problem) {
 		m.Lease.Value = time.Time{}
 		return m, problems
 	}
-	h, err := holder.Parse(identity.Value)
+	h, err := etcd.ParseLeaseHolder(identity.Value)
 	if err != nil {
 		addProblem(err)
 		m.Lease.Value = time.Time{}

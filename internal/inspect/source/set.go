@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/report"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/podname"
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -208,6 +208,6 @@ func clusterKey(o *memberObject) model.Key {
 		}
 	}
 	labels := o.Metadata.Labels.Value
-	key.Name = cmp.Or(labels[v1alpha1.LabelPartOf], labels[v1alpha1.LabelOwnedBy], podname.TrimOrdinal(o.Metadata.Name.Value))
+	key.Name = cmp.Or(labels[v1alpha1.LabelPartOf], labels[v1alpha1.LabelOwnedBy], podspec.TrimOrdinal(o.Metadata.Name.Value))
 	return key
 }

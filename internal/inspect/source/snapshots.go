@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/cronspec"
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -105,7 +105,7 @@ func (o *cronJobObject) schedule() model.SnapshotSchedule {
 	if since.IsZero() {
 		return s
 	}
-	s.Due, s.Interval, _ = cronspec.Next(s.Cron, spec.TimeZone.Value, since) // Both stay unknown for an invalid schedule.
+	s.Due, s.Interval, _ = estimate.NextRun(s.Cron, spec.TimeZone.Value, since) // Both stay unknown for an invalid schedule.
 	return s
 }
 

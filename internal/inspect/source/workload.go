@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/cronspec"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -170,7 +170,7 @@ func (o *etcdObject) backups() (model.Backups, bool) {
 		return model.Backups{}, false
 	}
 	backups := model.Backups{FullSchedule: b.FullSchedule.Value}
-	_, backups.FullInterval, _ = cronspec.Next(b.FullSchedule.Value, "", time.Unix(0, 0))
+	_, backups.FullInterval, _ = estimate.NextRun(b.FullSchedule.Value, "", time.Unix(0, 0))
 	if d, err := time.ParseDuration(b.DeltaPeriod.Value); err == nil && d > 0 {
 		backups.DeltaPeriod = d
 	}

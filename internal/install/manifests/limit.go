@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/etcdmember/kubectl-etcdmember/config"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/limit"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/installscope"
 )
 
 // This file turns the objects of a cluster-wide installation into the objects of an installation that is limited to namespaces.
@@ -29,7 +29,7 @@ var policiesOnOthers = []string{"etcdmember-claims", "etcdmember-evictions", "et
 
 // IsOnlyInLimited reports whether only a limited installation has an object of this kind and name.
 func IsOnlyInLimited(obj *unstructured.Unstructured) bool {
-	names := []string{limit.Binding, RebindRole, "etcdmember-limited-controller", "etcdmember-namespaces"}
+	names := []string{installscope.Binding, RebindRole, "etcdmember-limited-controller", "etcdmember-namespaces"}
 	return slices.Contains(names, obj.GetName()) || (obj.GetKind() == "RoleBinding" && obj.GetName() == SecretsRole)
 }
 
@@ -68,7 +68,7 @@ func limitRoles(roles []*unstructured.Unstructured, o Options) ([]*unstructured.
 	if err != nil {
 		return nil, err
 	}
-	namespaced := added[slices.IndexFunc(added, func(role *unstructured.Unstructured) bool { return role.GetName() == limit.Binding })]
+	namespaced := added[slices.IndexFunc(added, func(role *unstructured.Unstructured) bool { return role.GetName() == installscope.Binding })]
 	var rules []any
 	for _, role := range roles {
 		if role.GetName() == ControllerName || role.GetName() == restoreRole {
@@ -115,7 +115,7 @@ func ControllerNamespaces(deployment *unstructured.Unstructured) []string {
 	for _, container := range containers {
 		args, _, _ := unstructured.NestedStringSlice(container.(map[string]any), "args")
 		for _, arg := range args {
-			if list, isLimit := strings.CutPrefix(arg, limit.Flag); isLimit {
+			if list, isLimit := strings.CutPrefix(arg, installscope.Flag); isLimit {
 				return strings.Split(list, ",")
 			}
 		}
@@ -127,14 +127,14 @@ func limitController(objects []*unstructured.Unstructured, o Options) (limited [
 	for _, obj := range objects {
 		switch {
 		case obj.GetKind() == "Deployment":
-			Pod{Args: []string{limit.Flag + strings.Join(o.Namespaces, ",")}}.apply(obj)
+			Pod{Args: []string{installscope.Flag + strings.Join(o.Namespaces, ",")}}.apply(obj)
 			limited = append(limited, obj)
 		case !IsOnlyInClusterWide(obj):
 			limited = append(limited, obj)
 		case obj.GetName() == restoreRole:
 			limited = append(limited, bindingOf(obj, RebindRole))
 		case obj.GetName() == ControllerName:
-			limited = append(limited, inNamespaces(bindingOf(obj, limit.Binding), o.Namespaces)...)
+			limited = append(limited, inNamespaces(bindingOf(obj, installscope.Binding), o.Namespaces)...)
 		default:
 			limited = append(limited, inNamespaces(obj, o.Namespaces)...)
 		}

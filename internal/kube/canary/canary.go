@@ -146,7 +146,7 @@ func (c *Client) RemoveProof(ctx context.Context, cluster *model.Cluster, t *v1a
 		}
 	}
 	for i := range claims {
-		if err := c.volumes.RemoveUnusedClaim(ctx, &claims[i]); err != nil {
+		if err := c.volumes.DeleteWithVolume(ctx, &claims[i]); err != nil {
 			return err
 		}
 	}

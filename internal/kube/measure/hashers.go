@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/keyhash"
-	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumereport"
+	"github.com/etcdmember/kubectl-etcdmember/internal/helperpod"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
@@ -70,7 +70,7 @@ func (c *Client) StartHashers(ctx context.Context, cluster *model.Cluster, t *v1
 		h.pods = append(h.pods, pod)
 	}
 	for i, member := range members {
-		report, err := h.await(ctx, i, func(volumereport.HashReport) bool { return true })
+		report, err := h.await(ctx, i, func(helperpod.HashReport) bool { return true })
 		if err != nil {
 			return nil, err
 		}
@@ -82,7 +82,7 @@ func (c *Client) StartHashers(ctx context.Context, cluster *model.Cluster, t *v1
 // Hash is a compare.FileHasher. All pods read from the page cache at once, but only one pod at a time reads from a disk (safety rule 25).
 func (h *Hashers) Hash(ctx context.Context, revision int64, heads [][]byte, progress func(member int, read int64)) ([]keyhash.Result, error) {
 	request := func(i int, turn model.ReadTurn) error {
-		text, _ := json.Marshal(volumereport.HashRequest{Revision: revision, Head: heads[i], Turn: turn}) // These field types cannot fail.
+		text, _ := json.Marshal(helperpod.HashRequest{Revision: revision, Head: heads[i], Turn: turn}) // These field types cannot fail.
 		isSent, err := h.client.workers.SendRequest(ctx, h.pods[i], string(text))
 		if err == nil && !isSent {
 			err = fmt.Errorf("the request to pod %s was refused", h.pods[i].Name)
@@ -99,7 +99,7 @@ func (h *Hashers) Hash(ctx context.Context, revision int64, heads [][]byte, prog
 		if err := request(i, model.TurnDisk); err != nil {
 			return nil, err
 		}
-		report, err := h.await(ctx, i, func(r volumereport.HashReport) bool {
+		report, err := h.await(ctx, i, func(r helperpod.HashReport) bool {
 			progress(i, r.Read)
 			return r.Result != nil
 		})
@@ -112,7 +112,7 @@ func (h *Hashers) Hash(ctx context.Context, revision int64, heads [][]byte, prog
 }
 
 // await reads the log of a pod until its last line is the awaited one. It fails if the pod has failed or was replaced.
-func (h *Hashers) await(ctx context.Context, i int, isAwaited func(volumereport.HashReport) bool) (volumereport.HashReport, error) {
+func (h *Hashers) await(ctx context.Context, i int, isAwaited func(helperpod.HashReport) bool) (helperpod.HashReport, error) {
 	for began := time.Now(); ; {
 		report, outcome, err := h.read(ctx, h.pods[i])
 		switch {
@@ -129,13 +129,13 @@ func (h *Hashers) await(ctx context.Context, i int, isAwaited func(volumereport.
 			interval = slowInterval
 		}
 		if err != nil || !sleep.For(ctx, interval) {
-			return volumereport.HashReport{}, fmt.Errorf("hashing in pod %s: %w", h.pods[i].Name, cmp.Or(err, ctx.Err()))
+			return helperpod.HashReport{}, fmt.Errorf("hashing in pod %s: %w", h.pods[i].Name, cmp.Or(err, ctx.Err()))
 		}
 	}
 }
 
 // read returns the last report of a pod, or nil if there is none yet. The outcome is from before the report.
-func (h *Hashers) read(ctx context.Context, created *corev1.Pod) (*volumereport.HashReport, worker.Outcome, error) {
+func (h *Hashers) read(ctx context.Context, created *corev1.Pod) (*helperpod.HashReport, worker.Outcome, error) {
 	pods := h.client.api.Core.Pods(created.Namespace)
 	pod, err := pods.Get(ctx, created.Name, metav1.GetOptions{})
 	if err != nil || pod.UID != created.UID {
@@ -152,7 +152,7 @@ func (h *Hashers) read(ctx context.Context, created *corev1.Pod) (*volumereport.
 		return nil, outcome, nil
 	}
 	reports, err := h.client.workers.ReadReports(ctx, pod, 1, logTimeout)
-	return worker.Last(reports, func(volumereport.HashReport) bool { return true }), outcome, err
+	return worker.Last(reports, func(helperpod.HashReport) bool { return true }), outcome, err
 }
 
 func isHasher(pod *corev1.Pod) bool {

@@ -14,7 +14,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumereport"
+	"github.com/etcdmember/kubectl-etcdmember/internal/helperpod"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
@@ -64,8 +64,8 @@ func (c *Client) MeasureVolume(ctx context.Context, cluster *model.Cluster, t *v
 		return files.Failure
 	}
 	own.Env = append(own.Env,
-		corev1.EnvVar{Name: volumereport.EnvFindDatabase, Value: dir},
-		corev1.EnvVar{Name: volumereport.EnvFindWAL, Value: wal},
+		corev1.EnvVar{Name: helperpod.EnvFindDatabase, Value: dir},
+		corev1.EnvVar{Name: helperpod.EnvFindWAL, Value: wal},
 	)
 	worker.RequireAgentVersion(pod)
 	return c.workers.Create(ctx, w, pod)
@@ -163,7 +163,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 
 func measurementOf(pod *corev1.Pod) model.Measurement {
 	m, outcome := model.Measurement{Created: pod.CreationTimestamp.Time}, worker.OutcomeOf(pod)
-	report, isValid := volumereport.Decode(outcome.Message)
+	report, isValid := helperpod.DecodeVolumeReport(outcome.Message)
 	switch {
 	case pod.DeletionTimestamp != nil:
 		m.State = model.MeasurementLeaving
@@ -171,8 +171,8 @@ func measurementOf(pod *corev1.Pod) model.Measurement {
 		m.State = model.MeasurementRunning
 	case outcome.Succeeded && isValid:
 		m.State, m.Free = model.MeasurementDone, report.Free
-		m.DatabaseInUse, m.FilesMissing = report.Database == volumereport.InUse, report.FilesMissing
-		if !m.DatabaseInUse && report.Database != volumereport.Unused {
+		m.DatabaseInUse, m.FilesMissing = report.Database == helperpod.DatabaseInUse, report.FilesMissing
+		if !m.DatabaseInUse && report.Database != helperpod.DatabaseUnused {
 			m.Message = report.Database
 		}
 	default:

@@ -251,7 +251,7 @@ func (c *Client) discardJoin(ctx context.Context, t *v1alpha1.EtcdMemberTask, m 
 	for _, move := range m.Claims {
 		stand, err := c.api.FindClaim(ctx, t.Namespace, volumes.CopyStandIn(t, move.Name))
 		if stand != nil {
-			err = c.volumes.RemoveUnusedClaim(ctx, stand)
+			err = c.volumes.DeleteWithVolume(ctx, stand)
 		}
 		if err != nil {
 			return err

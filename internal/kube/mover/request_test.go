@@ -5,8 +5,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/helperpod"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -23,7 +23,7 @@ func waitingPod(container, request, declaration string, args ...string) *corev1.
 
 // TestRequests checks that a turn is never mistaken for the request of the last pass.
 func TestRequests(t *testing.T) {
-	current := helperprobe.Declaration
+	current := helperpod.Declaration
 	type state struct {
 		requested            string
 		turn                 model.ReadTurn

@@ -231,7 +231,7 @@ func (c *Client) discardVolume(ctx context.Context, t *v1alpha1.EtcdMemberTask, 
 	unused := volumes.HasVolume(own, move.OldVolume) || untouched
 	if stand != nil && stand.DeletionTimestamp == nil {
 		if unused {
-			return c.volumes.RemoveUnusedClaim(ctx, stand)
+			return c.volumes.DeleteWithVolume(ctx, stand)
 		}
 		return c.volumes.Vacate(ctx, stand) // The copy may be the only remaining data.
 	}

@@ -1,7 +1,6 @@
 package nextpod
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -9,13 +8,10 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
-	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 // The dry runs are tested against an API server, by TestNextPod of test/e2e/server.
@@ -80,27 +76,6 @@ func TestChangedResources(t *testing.T) {
 		next, err := trial.Settings(t.Context(), "main-0")
 		if got := strings.Join(next.Changes, "; "); err != nil || got != c.want {
 			t.Errorf("from %q to %q: got %q (%v), want %q", c.from, c.to, got, err, c.want)
-		}
-	}
-}
-
-// TestQuota: whatever units a denial has, a request fits exactly if each resource is within its limit without what is freed.
-func TestQuota(t *testing.T) {
-	random := seeds.Rand(t)
-	for range 500 {
-		var lists [3][]string
-		freed, want := corev1.ResourceList{}, true
-		for name, unit := range map[corev1.ResourceName]string{"pods": "", "requests.cpu": "00m", "a.storageclass.storage.k8s.io/requests.storage": "Gi"} {
-			requested, own, others, limit := 1+random.IntN(9), random.IntN(9), random.IntN(9), random.IntN(30)
-			for i, n := range []int{requested, own + others, limit} {
-				lists[i] = append(lists[i], fmt.Sprintf("%s=%s", name, new(resource.MustParse(fmt.Sprint(n, unit)))))
-			}
-			freed[name], want = resource.MustParse(fmt.Sprint(own, unit)), want && others+requested <= limit
-		}
-		text := "exceeded quota: q, requested: " + strings.Join(lists[0], ",") + ", used: " + strings.Join(lists[1], ",") + ", limited: " + strings.Join(lists[2], ",")
-		q, ok := kubeclient.ExceededQuota(apierrors.NewForbidden(corev1.Resource("pods"), "main-0", errors.New(text)))
-		if got := q.CanFitWithout([]corev1.ResourceList{freed}); !ok || got != want {
-			t.Fatalf("%s, without %v: parsed %t, fits %t, want %t", text, freed, ok, got, want)
 		}
 	}
 }

@@ -46,6 +46,9 @@ func (t *Trial) compare(next *model.NextPod, pod *corev1.Pod, container *corev1.
 		rewritten = append(rewritten, "ConfigMap "+name+", which was written since etcd started")
 	})
 	had := podspec.Read(running).Flags
+	if pod.Status.Phase == corev1.PodRunning {
+		next.MovedData = podspec.DescribeMove(running, podspec.Pod{Set: &t.Set.Set, Name: pod.Name, Container: container, ConfigMap: t.files.Data})
+	}
 	next.Changes, next.Image.From = rewritten, running.Container.Image
 	// Admission may have mutated the running pod, for example to use a registry mirror, and will mutate the replacement pod too.
 	sameTemplate := pod.Labels[appsv1.StatefulSetRevisionLabel] == t.Set.Set.Status.UpdateRevision

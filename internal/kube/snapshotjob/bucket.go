@@ -13,8 +13,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/cronspec"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -54,7 +54,7 @@ type Schedule struct {
 
 // IsLate reports whether the CronJob should have saved another snapshot since the one that was taken at a time.
 func (s Schedule) IsLate(taken, now time.Time) bool {
-	due, interval, _ := cronspec.Next(s.Cron, s.TimeZone, taken) // An invalid schedule has no due time.
+	due, interval, _ := estimate.NextRun(s.Cron, s.TimeZone, taken) // An invalid schedule has no due time.
 	return model.SnapshotSchedule{Due: due, Interval: interval}.IsLate(now)
 }
 

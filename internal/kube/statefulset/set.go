@@ -138,16 +138,7 @@ func (c *Client) SetOrManifest(ctx context.Context, cluster *model.Cluster, t *v
 	return c.requireManifest(ctx, t)
 }
 
-// DryRunSet uses a dry run to check that the StatefulSet and the PVCs can be created as the task requests. The task does not have to exist
-// yet.
-func (c *Client) DryRunSet(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
-	m, err := c.SetOrManifest(ctx, cluster, t)
-	if err != nil {
-		return err
-	}
-	return c.dryRun(ctx, m, cluster, t)
-}
-
+// dryRun checks that the StatefulSet and the PVCs can be created as the task requests.
 func (c *Client) dryRun(ctx context.Context, m *Manifest, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	wanted, err := m.Wanted(cluster, t)
 	if err != nil {

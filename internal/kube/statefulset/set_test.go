@@ -1,6 +1,7 @@
 package statefulset
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"net/http"
@@ -114,7 +115,7 @@ func TestDroppedAttributesClass(t *testing.T) {
 				t.Fatal(err)
 			}
 			cluster := &model.Cluster{Key: model.Key{Namespace: "ns", Kind: model.KindStatefulSet, Name: "main"}}
-			err = New(c).DryRunSet(t.Context(), cluster, kubetest.RollVolumes(v1alpha1.RollVolumes{VolumeAttributesClassName: "gold"}))
+			err = dryRunSet(t.Context(), New(c), cluster, kubetest.RollVolumes(v1alpha1.RollVolumes{VolumeAttributesClassName: "gold"}))
 			if knows && err != nil || !knows && (err == nil || !strings.Contains(err.Error(), "feature gate")) {
 				t.Error(err)
 			}
@@ -164,7 +165,7 @@ func TestExpansionUnderQuota(t *testing.T) {
 			if c.copies {
 				task.Status.Workload.Method = v1alpha1.VolumesCopied
 			}
-			switch err := New(api).DryRunSet(t.Context(), cluster, task); {
+			switch err := dryRunSet(t.Context(), New(api), cluster, task); {
 			case c.want == "" && err != nil:
 				t.Errorf("got %v, want no error", err)
 			case c.want != "" && (!kubeclient.IsRefusal(err) || !strings.Contains(err.Error(), c.want)):
@@ -180,4 +181,12 @@ func wantedFrom(old *unstructured.Unstructured, cluster *model.Cluster, t *v1alp
 		return nil, err
 	}
 	return m.Wanted(cluster, t)
+}
+
+func dryRunSet(ctx context.Context, c *Client, cluster *model.Cluster, task *v1alpha1.EtcdMemberTask) error {
+	m, err := c.SetOrManifest(ctx, cluster, task)
+	if err != nil {
+		return err
+	}
+	return c.dryRun(ctx, m, cluster, task)
 }

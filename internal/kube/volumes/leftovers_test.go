@@ -111,7 +111,7 @@ func TestCanaryOnOldVolume(t *testing.T) {
 		}
 		claim := &corev1.PersistentVolumeClaim{Namespace: "ns", Name: "canary", UID: "u", CreationTimestamp: metav1.NewTime(now),
 			Spec: corev1.PersistentVolumeClaimSpec{VolumeName: "pv"}}
-		if err := New(clients).RemoveUnusedClaim(t.Context(), claim); err != nil || patched != c.patched {
+		if err := New(clients).DeleteWithVolume(t.Context(), claim); err != nil || patched != c.patched {
 			t.Errorf("%s: the volume will be deleted: %v (%v)", name, patched, err)
 		}
 		server.Close()

@@ -11,8 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/helperpod"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
 )
 
 // The kubelet answers with status 200 and a message if it cannot open a log.
@@ -23,10 +23,10 @@ func TestSilentLog(t *testing.T) {
 		age           time.Duration
 		isReadable    bool
 	}{
-		"a recent line":                 {helperprobe.Declaration, lost + "\n{}\n", time.Hour, true},
-		"a lost log":                    {helperprobe.Declaration, lost, time.Hour, false},
-		"no recent line":                {helperprobe.Declaration, "", time.Hour, false},
-		"a container that has started":  {helperprobe.Declaration, "", time.Second, true},
+		"a recent line":                 {helperpod.Declaration, lost + "\n{}\n", time.Hour, true},
+		"a lost log":                    {helperpod.Declaration, lost, time.Hour, false},
+		"no recent line":                {helperpod.Declaration, "", time.Hour, false},
+		"a container that has started":  {helperpod.Declaration, "", time.Second, true},
 		"an agent that does not repeat": {"helper version 2", "", time.Hour, true},
 	} {
 		pod := &corev1.Pod{Name: "helper", Namespace: "ns"}

@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
+	"github.com/etcdmember/kubectl-etcdmember/internal/helperpod"
 )
 
 // A worker that keeps running states through an HTTP probe that its first part is done (safety rule 12).
@@ -27,8 +27,8 @@ func AddReadinessProbe(pod *corev1.Pod) {
 		return
 	}
 	RequireAgentVersion(pod)
-	own.Env = append(own.Env, corev1.EnvVar{Name: helperprobe.EnvAddress, Value: fmt.Sprintf(":%d", probePort)})
-	get := &corev1.HTTPGetAction{Path: helperprobe.Path, Port: intstr.FromInt32(probePort)}
+	own.Env = append(own.Env, corev1.EnvVar{Name: helperpod.EnvAddress, Value: fmt.Sprintf(":%d", probePort)})
+	get := &corev1.HTTPGetAction{Path: helperpod.Path, Port: intstr.FromInt32(probePort)}
 	own.ReadinessProbe = &corev1.Probe{HTTPGet: get, PeriodSeconds: 1}
 	pod.Annotations[annotationRewriteProbes] = "true"
 }

@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
+	"github.com/etcdmember/kubectl-etcdmember/internal/helperpod"
 )
 
 func TestOldAgentImage(t *testing.T) {
@@ -15,7 +15,7 @@ func TestOldAgentImage(t *testing.T) {
 		declared             string
 		isChecked, isRefused bool
 	}{
-		"this release":      {helperprobe.Declaration, true, false},
+		"this release":      {helperpod.Declaration, true, false},
 		"a later release":   {"helper version 31", true, false},
 		"1fa3607a":          {"helper version 2", true, false},
 		"fed60324":          {"the agent responds to HTTP probes", true, true},

@@ -240,7 +240,7 @@ func (r *archiveReading) removeObjectsOf(ctx context.Context, a model.Archive) e
 	if claim, _ := r.api.FindClaim(ctx, r.namespace, name); claim != nil && volumes.IsFromSnapshot(claim, a.Name) &&
 		claim.Labels[v1alpha1.LabelComponent] == v1alpha1.ComponentArchiveReader {
 		// A StorageClass must not retain the copy. If this fails, the PVC is still deleted below.
-		_ = volumes.New(r.api).RemoveUnusedClaim(ctx, claim)
+		_ = volumes.New(r.api).DeleteWithVolume(ctx, claim)
 	}
 	pods, claims, pvs := r.api.Core.Pods(r.namespace), r.api.Core.PersistentVolumeClaims(r.namespace), r.api.Core.PersistentVolumes()
 	for _, object := range []struct {

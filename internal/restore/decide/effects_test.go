@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorecheck"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -29,6 +29,7 @@ func TestNextPodsAreTried(t *testing.T) {
 	for want, next := range map[string]model.NextPod{
 		v1alpha1.TaskReasonNextPodFails:   {Missing: []string{"Secret peer-tls"}},
 		v1alpha1.TaskReasonNextPodDiffers: {ForcesNewCluster: true},
+		v1alpha1.TaskReasonNoClaims:       {MovedData: "pod main-2 has its database in /etcd, but the replacement pod would look in /other"},
 		v1alpha1.TaskReasonSucceeded:      {Unchecked: []string{"Secret peer-tls"}},
 	} {
 		w := oneSurvivor()
@@ -46,7 +47,7 @@ func TestOwnersAreNamed(t *testing.T) {
 		t.Errorf("the confirmation is %s: %s", d.Reason, d.Message)
 	}
 	w.Druid, w.Request.Source, w.Live["main-0"] = true, v1alpha1.RestoreFromFile, restore.Live{Answers: true, Serves: true}
-	if d := precondition.BeforeSurvey.Check(&w.View); d == nil || !strings.Contains(d.Message, "kubectl patch etcd ") {
+	if d := restorecheck.BeforeSurvey.Check(&w.View); d == nil || !strings.Contains(d.Message, "kubectl patch etcd ") {
 		t.Errorf("an Etcd that serves: %+v", d)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorecheck"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -244,7 +244,7 @@ func TestDamagedMemberMayBeAheadOfQuorum(t *testing.T) {
 		damaged := at("main-2", 2, 18, 1, since(5))
 		damaged.State, damaged.Recovery, damaged.Unapplied, damaged.Entries = v1alpha1.RestoreDataCorrupt, v1alpha1.RecoveryWhole, 10, "5:2:cc 18:2:aa"
 		w.Data = append(w.Data, damaged)
-		if d := precondition.BeforeSurvey.Check(&w.View); strings.Contains(d.Message, "do not replace that member") != isKept {
+		if d := restorecheck.BeforeSurvey.Check(&w.View); strings.Contains(d.Message, "do not replace that member") != isKept {
 			t.Errorf("with the entries %s: got %q. Want the advice to keep main-2: %t", entries, d.Message, isKept)
 		}
 	}

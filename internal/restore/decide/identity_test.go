@@ -5,7 +5,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorecheck"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -31,7 +31,7 @@ func TestIdentity(t *testing.T) {
 		c.change(&d, &read)
 		w := newWorld(d)
 		w.Request.Source, w.Data, w.Members[0].Maker.Made.From = v1alpha1.RestoreFromFile, []data{d}, read
-		refusal := precondition.AfterChoosing.Check(&w.View)
+		refusal := restorecheck.AfterChoosing.Check(&w.View)
 		isRefused := refusal != nil && refusal.Reason == v1alpha1.TaskReasonNoSource
 		if got, why := datasource.Identify(&w.View); got != c.want || isRefused != (got == v1alpha1.IdentityOther) {
 			t.Errorf("%s: got %s (%s), want %s, and a refusal only for another cluster", name, got, why, c.want)

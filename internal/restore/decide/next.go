@@ -5,8 +5,8 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorecheck"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/workload"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -64,7 +64,7 @@ func decidePhase(v *restore.View) *decision.Decision {
 	phase := v.Phase()
 	// A failing task must report its recorded refusal. A check of the backup changes no member, so the requirements of a restore do not apply.
 	if phase != restore.Failing && phase != restore.CheckingBackup {
-		if d := precondition.CheckSupported(v); d != nil {
+		if d := restorecheck.CheckSupported(v); d != nil {
 			return d
 		}
 	}

@@ -2,7 +2,7 @@ package decide
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorecheck"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -17,7 +17,7 @@ func decideCheckingBackup(v *restore.View) *decision.Decision {
 	if v.Desired == v1alpha1.DesiredAborted {
 		return decideAborting(v)
 	}
-	if d := precondition.WhileCheckingBackup.Check(v); d != nil {
+	if d := restorecheck.WhileCheckingBackup.Check(v); d != nil {
 		return d
 	}
 	if d := readBackup(v); d != nil {

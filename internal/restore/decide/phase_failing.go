@@ -3,7 +3,7 @@ package decide
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorecheck"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -24,7 +24,7 @@ func listChoices(v *restore.View, refusal *decision.Decision) []v1alpha1.Restore
 	switch {
 	case v.Refused != nil:
 		return v.Choices
-	case precondition.IsAboutSource(v, refusal):
+	case restorecheck.IsAboutSource(v, refusal):
 		return choice.Choose(v).List()
 	}
 	return nil

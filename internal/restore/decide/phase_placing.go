@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorecheck"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 )
 
@@ -21,7 +21,7 @@ func decidePlacing(v *restore.View) *decision.Decision {
 		// Someone has removed the gate. The step is still needed, because the admission policy admits pods only after the step.
 		return startRestoredMembers(v)
 	}
-	if d := precondition.WhilePlacing.Check(v); d != nil {
+	if d := restorecheck.WhilePlacing.Check(v); d != nil {
 		return d
 	}
 	// The workers use the temporary PVCs, which must be deleted before the new volumes can be bound again.
@@ -41,5 +41,5 @@ func decidePlacing(v *restore.View) *decision.Decision {
 }
 
 func startRestoredMembers(v *restore.View) *decision.Decision {
-	return cmp.Or(precondition.BeforeStarting.Check(v), restore.Act(restore.StartMembers, "", v.Set.UID, "start the restored members"))
+	return cmp.Or(restorecheck.BeforeStarting.Check(v), restore.Act(restore.StartMembers, "", v.Set.UID, "start the restored members"))
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorecheck"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
@@ -26,12 +26,12 @@ func decidePreparing(v *restore.View) *decision.Decision {
 		return d
 	}
 	next := prepareStop(v)
-	return precondition.AddOtherRefusals(v, cmp.Or(precondition.CheckEffects(v, next.Step), next))
+	return restorecheck.AddOtherRefusals(v, cmp.Or(restorecheck.CheckEffects(v, next.Step), next))
 }
 
 // prepareStop surveys the data, chooses the source, tries everything that the later phases need, and then stops the members.
 func prepareStop(v *restore.View) *decision.Decision {
-	if d := precondition.BeforeSurvey.Check(v); d != nil {
+	if d := restorecheck.BeforeSurvey.Check(v); d != nil {
 		return d
 	}
 	if d := surveyData(v, beforeStop); d != nil && d.Kind == decision.KindWait {
@@ -42,7 +42,7 @@ func prepareStop(v *restore.View) *decision.Decision {
 	if d := surveyArchives(v); d != nil {
 		return d
 	}
-	if d := precondition.BeforeChoosing.Check(v); d != nil {
+	if d := restorecheck.BeforeChoosing.Check(v); d != nil {
 		return d
 	}
 	// The task's first list of members is only a guess. Correct the list before any data is built, because the new data contains the list.
@@ -61,7 +61,7 @@ func prepareStop(v *restore.View) *decision.Decision {
 			return d
 		}
 	}
-	if d := precondition.AfterChoosing.Check(v); d != nil {
+	if d := restorecheck.AfterChoosing.Check(v); d != nil {
 		return d
 	}
 	trial := tryMakers(v)
@@ -121,7 +121,7 @@ func confirmAndStop(v *restore.View) *decision.Decision {
 
 // confirmAndRestart waits for the user's confirmation, and then returns the step that leads to phase Restarting.
 func confirmAndRestart(v *restore.View) *decision.Decision {
-	if d := precondition.BeforeRestart.Check(v); d != nil {
+	if d := restorecheck.BeforeRestart.Check(v); d != nil {
 		return d
 	}
 	if v.Desired == v1alpha1.DesiredPaused {

@@ -8,7 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorecheck"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -21,9 +21,9 @@ func decideRebuilding(v *restore.View) *decision.Decision {
 	}
 	// The gate is missing after a crash, or if a tool has replaced the StatefulSet. Members may have run meanwhile.
 	if !v.Set.Gated {
-		return cmp.Or(precondition.BeforeStoppingAgain.Check(v), stopAgain(v.Set.UID))
+		return cmp.Or(restorecheck.BeforeStoppingAgain.Check(v), stopAgain(v.Set.UID))
 	}
-	if d := precondition.WhileRebuilding.Check(v); d != nil {
+	if d := restorecheck.WhileRebuilding.Check(v); d != nil {
 		return d
 	}
 	if d := cmp.Or(stopPods(v), yieldToReader(v), requestReport(v)); d != nil {
@@ -36,10 +36,10 @@ func decideRebuilding(v *restore.View) *decision.Decision {
 	if d := surveyData(v, afterStop); d != nil {
 		return d
 	}
-	if d := precondition.AfterSecondSurvey.Check(v); d != nil {
+	if d := restorecheck.AfterSecondSurvey.Check(v); d != nil {
 		return d
 	}
-	return cmp.Or(askAboutEnds(v), precondition.AfterComparing.Check(v), buildData(v))
+	return cmp.Or(askAboutEnds(v), restorecheck.AfterComparing.Check(v), buildData(v))
 }
 
 // compareMeanwhile reads the members' volumes while the workers copy an external source. It returns next, which is the decision of buildData, if
@@ -52,10 +52,10 @@ func compareMeanwhile(v *restore.View, next *decision.Decision) *decision.Decisi
 	hasBeenIdle := v.IdleAtSurvey != "" && v.IdleAtSurvey == v.IdleChecksum()
 	hasBegun := slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return restore.IsTrue(d.Stopped) })
 	if !restore.IsTrue(v.Request.AllowDataLoss) && (!hasBeenIdle || hasBegun || len(choice.Choose(v).Open) > 0) {
-		return cmp.Or(surveyData(v, afterStop), precondition.AfterComparing.Check(v), next)
+		return cmp.Or(surveyData(v, afterStop), restorecheck.AfterComparing.Check(v), next)
 	}
 	// The volumes are given up or cannot have changed, so a second survey would only prolong the outage.
-	return cmp.Or(precondition.AfterComparing.Check(v), checkEmptyVolumes(v, next))
+	return cmp.Or(restorecheck.AfterComparing.Check(v), checkEmptyVolumes(v, next))
 }
 
 // buildData builds the sender's new data, copies the data to the other members' new volumes, and records the volumes.
@@ -68,7 +68,7 @@ func buildData(v *restore.View) *decision.Decision {
 			return d
 		}
 	}
-	if d := precondition.WhileBuildingData.Check(v); d != nil {
+	if d := restorecheck.WhileBuildingData.Check(v); d != nil {
 		return d
 	}
 	sender := datasource.Sender(v)

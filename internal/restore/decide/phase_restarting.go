@@ -5,7 +5,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorecheck"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 )
@@ -16,13 +16,13 @@ import (
 // decideRestarting decides after the task has recorded the step that starts the members with their old data. Nothing is restored.
 func decideRestarting(v *restore.View) *decision.Decision {
 	next := awaitRestart(v)
-	return cmp.Or(precondition.CheckEffects(v, next.Step), next)
+	return cmp.Or(restorecheck.CheckEffects(v, next.Step), next)
 }
 
 // awaitRestart waits until the started members serve, checks their data, and then ends the task.
 func awaitRestart(v *restore.View) *decision.Decision {
 	if v.Set.Replicas == 0 { // Step StartMembers is recorded, but has not taken effect.
-		return cmp.Or(precondition.BeforeStarting.Check(v), restore.Act(restore.StartMembers, "", v.Set.UID, "start the members with the data that they have"))
+		return cmp.Or(restorecheck.BeforeStarting.Check(v), restore.Act(restore.StartMembers, "", v.Set.UID, "start the members with the data that they have"))
 	}
 	// Check each member as soon as the member serves, because the clients' writes hide a lower revision.
 	if d := cmp.Or(refuseIfDataLost(v), awaitMembers(v), compareWithSurvey(v), compareMembers(v)); d != nil {

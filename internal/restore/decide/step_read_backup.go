@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorecheck"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -19,7 +19,7 @@ const backupReadTimeout = time.Hour
 
 // readBackup restores the latest backup to a temporary volume, and records the backup's state. The backup is read only once.
 func readBackup(v *restore.View) *decision.Decision {
-	if d := precondition.BeforeReadingBackup.Check(v); d != nil {
+	if d := restorecheck.BeforeReadingBackup.Check(v); d != nil {
 		return d
 	}
 	switch r := v.BackupReader; {
@@ -27,7 +27,7 @@ func readBackup(v *restore.View) *decision.Decision {
 		// The temporary volume stays, because the sender's worker mounts that volume if the backup becomes the source.
 		return restore.Act(restore.RemoveWorkers, "", "", "delete the pod that has read the backup")
 	case v.Backup != nil:
-		return precondition.AfterReadingBackup.Check(v)
+		return restorecheck.AfterReadingBackup.Check(v)
 	case !r.Exists:
 		return restore.Act(restore.ReadBackup, "", "", "restore the latest backup to a temporary volume as a test")
 	case r.Done || v.Now.Sub(r.Created) > backupReadTimeout:

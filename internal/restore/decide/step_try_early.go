@@ -6,7 +6,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorecheck"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -19,7 +19,7 @@ import (
 // tryEarly returns the next step that starts a Maker during the first survey, or nil.
 func tryEarly(v *restore.View) *decision.Decision {
 	guessed := WithLikelySource(v)
-	if guessed == v || precondition.BeforeTryingEarly.Check(guessed) != nil {
+	if guessed == v || restorecheck.BeforeTryingEarly.Check(guessed) != nil {
 		return nil
 	}
 	switch sender := datasource.Sender(guessed); {

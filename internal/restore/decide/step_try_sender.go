@@ -8,7 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorecheck"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -20,7 +20,7 @@ func trySender(v *restore.View) *decision.Decision {
 	if datasource.IsExternal(v) {
 		return buildFromExternalSource(v)
 	}
-	return cmp.Or(precondition.BeforeTryingSender.Check(v), trySenderVolume(v))
+	return cmp.Or(restorecheck.BeforeTryingSender.Check(v), trySenderVolume(v))
 }
 
 // trySenderVolume runs the sender's Maker, which mounts a new volume on the node of the old volume, checks the free space, and tries etcd's programs.

@@ -7,7 +7,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorecheck"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -17,7 +17,7 @@ import (
 // tryTransfer proves before the stop that workers on the new volumes can connect to the sender (safety.RuleTryFirst). These workers also cause the
 // new volumes to be provisioned. All workers run at the same time, so that the scheduler spreads the volumes as it must later spread the members.
 func tryTransfer(v *restore.View) *decision.Decision {
-	if d := precondition.BeforeTryingTransfer.Check(v); d != nil {
+	if d := restorecheck.BeforeTryingTransfer.Check(v); d != nil {
 		return d
 	}
 	// A single member needs no transfer.

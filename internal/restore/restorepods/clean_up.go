@@ -41,11 +41,11 @@ func (c *Client) removeClaims(ctx context.Context, r *objects) error {
 		switch {
 		case p.Labels[v1alpha1.LabelRestoreOf] != string(r.t.UID):
 		case p.Spec.DataSource != nil: // The volume is a copy of a VolumeSnapshot, which a StorageClass must not retain.
-			err = c.volumes.RemoveUnusedClaim(ctx, p)
+			err = c.volumes.DeleteWithVolume(ctx, p)
 		case p.Labels[v1alpha1.LabelRestoreRole] == roleVolume && !r.isPastReturn():
-			err = c.volumes.RemoveWorkVolume(ctx, p)
+			err = c.volumes.DeleteWithVolumeIfListable(ctx, p)
 		default:
-			err = c.volumes.RemoveTemporaryClaim(ctx, p)
+			err = c.volumes.DeleteByReclaimPolicy(ctx, p)
 		}
 		if err != nil {
 			return err

@@ -8,8 +8,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/helperpod"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/test/kubetest"
@@ -37,7 +37,7 @@ func TestUnreadableReport(t *testing.T) {
 	for report, fails := range map[string]bool{`{"source":true}`: false, `{"sour`: true, "": true} {
 		r, pod := newWorker(t, roleSource)
 		pod.Annotations[v1alpha1.AnnotationLastPass] = `{"number":1,"work":"Build","exitsToReport":true}`
-		pod.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: pod.Spec.InitContainers[0].Name, State: exitedWith(helperprobe.Declaration)}}
+		pod.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: pod.Spec.InitContainers[0].Name, State: exitedWith(helperpod.Declaration)}}
 		pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "restore", Ready: true, RestartCount: 1, LastTerminationState: exitedWith(report)}}
 		if w := r.maker(pod); (w.Failures == restore.MaxFailures) != fails || strings.Contains(w.Message, "its report cannot be read") != fails {
 			t.Errorf("with the report %q, the worker is %+v", report, w)

@@ -3,8 +3,8 @@ package builder
 import (
 	"slices"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -27,11 +27,11 @@ func ExplainLimits(limits safety.Limits, v *view.View, c *model.Cluster, w *mode
 	for _, m := range s.Queue() {
 		rounds = append(rounds, changes[m.Name])
 	}
-	overlaps := s.HasEffect(effect.CopiesVolumes | effect.CreatesEmptyClaims)
+	overlaps := s.HasEffect(state.CopiesVolumes | state.CreatesEmptyClaims)
 	if v.Task.Type == view.Replace && !overlaps && v.Task.Proved {
 		return "" // The StatefulSet recreates the PVCs of a broken member, which needs no additional quota.
 	}
-	if s.HasEffect(effect.ReplacesData) && !v.Task.Proved && len(rounds) > 0 {
+	if s.HasEffect(state.ReplacesData) && !v.Task.Proved && len(rounds) > 0 {
 		rounds = append(testVolumeRounds(rounds[0]), rounds...)
 	}
 	return limits.Explain(rounds, overlaps)

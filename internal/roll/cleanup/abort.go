@@ -3,7 +3,6 @@ package cleanup
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -20,7 +19,7 @@ func Abort(s *state.State) *decision.Decision {
 	aborted := marks.Repeat("the task was aborted, and ")
 	message, left := aborted+"finished members keep their changes", ""
 	// An aborted task waits only a limited time for its member. If the member is still down, the message must say what to do next.
-	if m, _ := s.FindMemberInProgress(); s.HasEffect(effect.CreatesEmptyClaims) {
+	if m, _ := s.FindMemberInProgress(); s.HasEffect(state.CreatesEmptyClaims) {
 		left = describeUnfinishedJoin(s, m)
 	} else if m != nil && m.Record.Released && !member.IsHealthyVoter(m) && !s.IsHibernatedCopy() {
 		left = ". " + m.Name + " has its new volumes, but " + s.ExplainUnhealthy(m) + repair.MentionOldVolumes(s)
@@ -28,7 +27,7 @@ func Abort(s *state.State) *decision.Decision {
 	if s.EndsForHibernation {
 		return WithLeftovers(s, endForHibernation(s, left))
 	}
-	if s.HasEffect(effect.RevertsImage) {
+	if s.HasEffect(state.RevertsImage) {
 		message = aborted + "all members have the old image"
 	}
 	if s.Task.Type == view.RollVolumes && left == "" && !s.AreMembersFinished() {

@@ -4,14 +4,12 @@ package cleanup
 import (
 	"cmp"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/volumes"
-
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/storage"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/workload"
 )
@@ -21,11 +19,11 @@ func NextStep(s *state.State) *decision.Decision {
 	if c := s.Storage.Canary; c != view.CanaryNone && c != view.CanaryLeaving {
 		return decision.Act(step.Step{Name: step.RemoveProof}, "delete the test volumes and their pods")
 	}
-	if d := volumes.DiscardEarlyCopies(s, ""); d != nil {
+	if d := storage.DiscardEarlyCopies(s, ""); d != nil {
 		return d
 	}
 	// Whether pods are outdated is known only after the StatefulSet's controller has seen the latest template.
-	inherits := s.Workload.StrategyLeft && s.Workload.Seen && s.Workload.Gone == "" && s.HasEffect(effect.RestartsPods)
+	inherits := s.Workload.StrategyLeft && s.Workload.Seen && s.Workload.Gone == "" && s.HasEffect(state.RestartsPods)
 	if (s.Workload.StrategyHeld || inherits) && s.ExplainKeepingOnDelete() == "" {
 		return workload.RestoreStrategy(s)
 	}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/cleanup"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/upgrade"
@@ -98,7 +97,7 @@ func chooseStep(s *state.State) *decision.Decision {
 		return d
 	}
 	// A rollback is how an upgrade aborts, so the rollback must continue.
-	if s.Task.Desired != v1alpha1.DesiredRun && !s.HasEffect(effect.RevertsImage) && !mustFinishFirst(s, m) {
+	if s.Task.Desired != v1alpha1.DesiredRun && !s.HasEffect(state.RevertsImage) && !mustFinishFirst(s, m) {
 		return pauseOrAbort(s, m)
 	}
 	started := m != nil && m.Wanted && s.IsPastPointOfNoReturn(m) // Such a member must be finished first.
@@ -107,7 +106,7 @@ func chooseStep(s *state.State) *decision.Decision {
 		return workload.SetOnDelete(s) // This step is urgent, and needs none of the unread facts.
 	case s.Unread != "":
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotObserved, "%s", s.Unread)
-	case s.Procedure.Effects() == effect.None:
+	case s.Procedure.Effects() == state.None:
 		// Archives and transfers of leadership begin no member, so they do not need the shared sequence.
 		return s.Procedure.Advance(s, nil)
 	case started:
@@ -167,7 +166,7 @@ func continueTask(s *state.State, m *view.Member) *decision.Decision {
 // needsWorkloadFirst reports whether the workload is prepared before the first member. A copy changes the claim templates last, and so does a task that
 // joins the members itself.
 func needsWorkloadFirst(s *state.State) bool {
-	return s.HasEffect(effect.ExpandsVolumes|effect.ReplacesData) && !s.HasEffect(effect.JoinsMember)
+	return s.HasEffect(state.ExpandsVolumes|state.ReplacesData) && !s.HasEffect(state.JoinsMember)
 }
 
 // mayExpansionHelp reports whether expanding the volumes may end the wait d, because members with full volumes do not serve. An expansion disrupts no

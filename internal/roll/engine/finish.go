@@ -7,8 +7,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/cleanup"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/etcdversion"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
@@ -32,7 +30,7 @@ func finishTask(s *state.State) *decision.Decision {
 		}
 	}
 	for _, m := range s.Members {
-		if s.HasEffect(effect.AppliesTemplate) && m.Task && m.Pod.Exists && !m.Pod.Current {
+		if s.HasEffect(state.AppliesTemplate) && m.Task && m.Pod.Exists && !m.Pod.Current {
 			return decision.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonWrongRevision,
 				"the pod of %s is outdated again, because the StatefulSet was changed after the pod was replaced. Roll the pods again", m.Name)
 		}
@@ -63,7 +61,7 @@ func finishTask(s *state.State) *decision.Decision {
 	}
 	for i := range s.Members {
 		// A member may have failed after it was done, or after the hashes were compared.
-		changesMembers := s.HasEffect(effect.ReplacesData | effect.CopiesVolumes | effect.AppliesTemplate)
+		changesMembers := s.HasEffect(state.ReplacesData | state.CopiesVolumes | state.AppliesTemplate)
 		if m := &s.Members[i]; m.Task && changesMembers && !member.IsHealthyVoter(m) {
 			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMemberUnhealthy,
 				"all members are done, but %s %s. The task ends when the member is healthy again or when you abort the task", m.Name, s.ExplainUnhealthy(m))
@@ -73,7 +71,7 @@ func finishTask(s *state.State) *decision.Decision {
 	if s.Task.Type == view.RollPods && !s.HasMemberInPhase(v1alpha1.TaskMemberDone) {
 		done.Message += ". That does not show whether the pods use a changed ConfigMap or Secret"
 	}
-	if w := &s.Workload; s.HasEffect(effect.AppliesTemplate) && w.RollingUpdate && !w.Druid {
+	if w := &s.Workload; s.HasEffect(state.AppliesTemplate) && w.RollingUpdate && !w.Druid {
 		done.Message += done.Marks.Instruction(". Set updateStrategy to OnDelete before you change the template again. " +
 			"Otherwise, the StatefulSet's controller replaces pods without checking etcd")
 	}
@@ -110,7 +108,7 @@ func describeFailedBefore(s *state.State) string {
 
 // needsFinalComparison reports whether the members' hashes are compared at the end of the task.
 func needsFinalComparison(s *state.State) bool {
-	return s.HasEffect(effect.CopiesVolumes|effect.ReplacesData|effect.UpgradesImage) && !s.IsHibernatedCopy()
+	return s.HasEffect(state.CopiesVolumes|state.ReplacesData|state.UpgradesImage) && !s.IsHibernatedCopy()
 }
 
 // HasSkippedFinalComparison reports whether all members have rejoined, and a hibernation has ended the task before their data was compared.
@@ -138,7 +136,7 @@ func DescribeVersionDefect(s *state.State) string {
 		return ""
 	}
 	text := fmt.Sprintf("etcd %s can keep traces of the former member that break etcd 3.6. Upgrade to %s or a newer patch release before you upgrade to 3.6",
-		m.Version, etcdversion.OldestPatchBefore("3.6"))
+		m.Version, safety.OldestPatchBefore("3.6"))
 	if bad := s.Find(func(m *view.Member) bool { return safety.BadRemoval(m.Version) != "" }); bad != nil {
 		text += ". Also, " + safety.BadRemoval(bad.Version)
 	}
@@ -148,9 +146,9 @@ func DescribeVersionDefect(s *state.State) string {
 // describeUnconfirmedFinish says that an upgrade has passed its point of no return without the user, in sentences to append to a message.
 func describeUnconfirmedFinish(s *state.State) string {
 	hadOtherMinor := func(v v1alpha1.TaskVoter) bool {
-		return v.Version != "" && !etcdversion.IsSameMinor(v.Version, s.Task.Image.Version)
+		return v.Version != "" && !safety.IsSameMinor(v.Version, s.Task.Image.Version)
 	}
-	if before := s.Task.Baseline; !s.HasEffect(effect.UpgradesImage) || s.Task.Finish || before == nil || !slices.ContainsFunc(before.Voters, hadOtherMinor) {
+	if before := s.Task.Baseline; !s.HasEffect(state.UpgradesImage) || s.Task.Finish || before == nil || !slices.ContainsFunc(before.Voters, hadOtherMinor) {
 		return ""
 	}
 	return ". Nobody confirmed the end of the upgrade, but something else restarted the last member. The old image no longer starts"

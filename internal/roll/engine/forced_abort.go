@@ -8,16 +8,15 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/copying"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/replacement"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/volumecopy"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/storage"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/workload"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -95,7 +94,7 @@ func cleanUpMember(s *state.State, m *view.Member, cluster string) []Duty {
 	if !m.Wanted || member.IsHealthyVoter(m) || s.IsHibernatedCopy() {
 		return all
 	}
-	if s.Wanted == 1 && s.HasEffect(effect.UpgradesImage) {
+	if s.Wanted == 1 && s.HasEffect(state.UpgradesImage) {
 		return append(all, Duty{Name: m.Name, Left: fmt.Sprintf("%s %s. If the member has never served with the new image, set the old image and flags in the StatefulSet, "+
 			"and run %s", m.Name, s.ExplainUnhealthy(m), advice.Kubectl("delete pod", m.Name).In(s.Key.Namespace).Quoted())})
 	}
@@ -111,14 +110,14 @@ func cleanUpReleasedMember(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case !s.CanHoldMembers():
 		return nil
-	case s.HasEffect(effect.CreatesEmptyClaims) && m.Join.Committed && !m.Record.Released && !member.IsOnNewVolumes(m):
+	case s.HasEffect(state.CreatesEmptyClaims) && m.Join.Committed && !m.Record.Released && !member.IsOnNewVolumes(m):
 		// The replacement has passed its point of no return, but the member never got its new volumes. Only the leftovers can be cleaned up.
 		if d := replacement.DiscardHelpers(m, true); d != nil {
 			return d
 		}
-		return volumes.ResetReclaimPolicy(m)
+		return storage.ResetReclaimPolicy(m)
 	}
-	if d := settleMember(s, m); d != nil || !s.HasEffect(effect.JoinsMember) || !m.Record.Released {
+	if d := settleMember(s, m); d != nil || !s.HasEffect(state.JoinsMember) || !m.Record.Released {
 		return d
 	}
 	// No keeper will promote a learner that the task has added, so try that before the task ends.
@@ -133,15 +132,15 @@ func releaseHeldMember(s *state.State, m *view.Member) (all []Duty) {
 	st, volume := settleMember(s, m), func(v view.Volumes) string { return v.Old }
 	needs := ""
 	switch r := &m.Record; {
-	case r.Released, s.HasEffect(effect.CreatesEmptyClaims) && !m.Join.Committed:
+	case r.Released, s.HasEffect(state.CreatesEmptyClaims) && !m.Join.Committed:
 		// The procedure's own step is right, because the member is already released, or its old volumes are still valid.
-	case s.HasEffect(effect.CopiesVolumes) && member.HasCurrentCopy(m) && member.IsOnNewVolumes(m):
+	case s.HasEffect(state.CopiesVolumes) && member.HasCurrentCopy(m) && member.IsOnNewVolumes(m):
 		// The copy is complete and bound. Releasing the member takes fewer steps than binding the old volumes again.
-		st = volumecopy.StartOnCopy(m)
-	case s.HasEffect(effect.CopiesVolumes):
+		st = copying.StartOnCopy(m)
+	case s.HasEffect(state.CopiesVolumes):
 		// The procedure's own step returns the member to its old volumes.
-	case s.HasEffect(effect.JoinsMember) && m.Listed == view.Voter && m.ID == r.OldID && member.IsOnOldVolumes(m):
-		st = volumes.ReleaseOntoOld(m) // The removal from the member list has had no effect.
+	case s.HasEffect(state.JoinsMember) && m.Listed == view.Voter && m.ID == r.OldID && member.IsOnOldVolumes(m):
+		st = storage.ReleaseOntoOld(m) // The removal from the member list has had no effect.
 	default:
 		// The old volumes may belong to a removed member ID. The member can only go forward, and only if the new volumes are ready.
 		if st = advanceMember(s, m); st.Step.Name != step.SwitchVolumes && st.Step.Name != step.StartOnCopy {
@@ -184,7 +183,7 @@ func cleanUpSet(s *state.State, cluster string) (all []Duty) {
 	if w.Set != view.SetPresent {
 		return nil
 	}
-	oldImage := s.HasEffect(effect.RevertsImage) && w.Template.State != model.TemplateOld
+	oldImage := s.HasEffect(state.RevertsImage) && w.Template.State != model.TemplateOld
 	if oldImage {
 		all = append(all, DutyOf(decision.Act(step.Step{Name: step.RestoreImage, UID: w.SetUID},
 			"set the old image and flags in the StatefulSet's pod template again"),
@@ -193,7 +192,7 @@ func cleanUpSet(s *state.State, cluster string) (all []Duty) {
 	const onDelete = "the StatefulSet's updateStrategy stays OnDelete"
 	setBack := advice.SetRollingUpdate(s.Key, 0).Quoted()
 	switch rollPods := fmt.Sprintf("run '%s'", advice.Plugin("roll-pods").With(cluster).In(s.Key.Namespace)); {
-	case !w.StrategyHeld && s.HasEffect(effect.RevertsImage) && s.HasOutdatedPod():
+	case !w.StrategyHeld && s.HasEffect(state.RevertsImage) && s.HasOutdatedPod():
 		all = append(all, Duty{Name: "pods", Left: "some pods do not have the image of the pod template: " + rollPods})
 	case !w.StrategyHeld:
 		// The task has no original strategy to restore.
@@ -217,7 +216,7 @@ func cleanUpOwnObjects(s *state.State) (all []Duty) {
 		all = append(all, DutyOf(decision.Act(step.Step{Name: step.RemoveProof},
 			"delete the test volumes and their pods"), LeftUntilDeleted, "test volumes and their pods"))
 	}
-	if d := volumes.DiscardEarlyCopies(s, ""); d != nil {
+	if d := storage.DiscardEarlyCopies(s, ""); d != nil {
 		all = append(all, DutyOf(d, LeftUntilDeleted, "copying pods and temporary PVCs"))
 	}
 	if s.Workload.SuspendedByUs {

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -28,7 +27,7 @@ func chooseNextMember(s *state.State) *decision.Decision {
 			return d
 		}
 		// An unhealthy member with the newest template is not skipped, because the template may be the cause.
-		if s.NeedsChange(m) || (s.HasEffect(effect.AppliesTemplate) && !member.IsHealthyVoter(m)) {
+		if s.NeedsChange(m) || (s.HasEffect(state.AppliesTemplate) && !member.IsHealthyVoter(m)) {
 			continue
 		}
 		return decision.Act(step.Step{Name: step.SkipMember, Member: m.Name}, "%s", s.Procedure.ExplainSkip(m))
@@ -36,7 +35,7 @@ func chooseNextMember(s *state.State) *decision.Decision {
 	queue := s.Queue()
 	// A template that may be faulty must not reach another healthy member. A member that is down already may get the template, because stopping
 	// that member takes nothing from the quorum.
-	if s.HasEffect(effect.AppliesTemplate) && (len(queue) == 0 || s.CanBecomeLeader(queue[0])) {
+	if s.HasEffect(state.AppliesTemplate) && (len(queue) == 0 || s.CanBecomeLeader(queue[0])) {
 		if d := precondition.BeforeSpreadingTemplate.Check(s, nil); d != nil {
 			return d
 		}

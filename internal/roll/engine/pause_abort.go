@@ -6,7 +6,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/cleanup"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -79,7 +78,7 @@ func describeDelayedStop(s *state.State) string {
 	ends := map[v1alpha1.TaskDesired]string{v1alpha1.DesiredPaused: "pauses", v1alpha1.DesiredAborted: "ends"}[s.Task.Desired]
 	m, err := s.FindMemberInProgress()
 	switch {
-	case s.HasEffect(effect.RevertsImage):
+	case s.HasEffect(state.RevertsImage):
 		return ". The task ends when all members have the old image again"
 	case ends == "" || err != nil || !mustFinishFirst(s, m):
 		return ""
@@ -101,7 +100,7 @@ func mustEndForHibernation(s *state.State) bool {
 	if hibernates := w.Druid && s.Task.Begun && (s.Hibernating || s.Hibernated); !hibernates {
 		return false
 	}
-	needsMembers := !s.HasEffect(effect.CopiesVolumes) && s.Task.Type != view.Archive
+	needsMembers := !s.HasEffect(state.CopiesVolumes) && s.Task.Type != view.Archive
 	atLastChecks := s.Hibernating && w.Suspended && s.AreMembersFinished()
 	return needsMembers && !atLastChecks
 }

@@ -10,7 +10,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety/membership"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/memberchange"
 )
 
 // IsHealthyVoter reports whether the member counts for the quorum (rule 1). A member does not count if its state is unknown, or if its pod or one of
@@ -18,7 +18,7 @@ import (
 func IsHealthyVoter(m *view.Member) bool {
 	podMayBeGone := !m.Pod.Exists || m.Pod.Unknown || m.Pod.Terminating
 	leaving := podMayBeGone || m.ClaimsUnknown || HasTerminatingClaim(m)
-	return membership.Member{
+	return memberchange.Member{
 		Unknown: m.Unknown, Answers: m.Answers, Votes: m.Votes, Serves: m.Serves, ListedAsVoter: m.Listed == view.Voter, Leaving: leaving,
 	}.HealthyVoter()
 }

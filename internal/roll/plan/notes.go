@@ -10,7 +10,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/etcdversion"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
@@ -116,7 +115,7 @@ func noteDruid(v view.View) (notes []string) {
 func noteUpgrade(s *state.State) []string {
 	notes := []string{"the task does not take a snapshot. Save a snapshot first with " + advice.Plugin("snapshot").For(s.Key).With("--to FILE").Quoted()}
 	to := safety.Minor(s.Task.Image.Version)
-	if ask := etcdversion.ManualCheckBefore(to); ask != "" && slices.ContainsFunc(s.Members, func(m view.Member) bool { return m.Version != "" && safety.Minor(m.Version) != to }) {
+	if ask := safety.ManualCheckBefore(to); ask != "" && slices.ContainsFunc(s.Members, func(m view.Member) bool { return m.Version != "" && safety.Minor(m.Version) != to }) {
 		notes = append(notes, ask)
 	}
 	if from := s.Workload.Template.Elsewhere; from != "" {

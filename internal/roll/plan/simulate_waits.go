@@ -5,11 +5,10 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/workload"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -59,7 +58,7 @@ func simulateWait(s *state.State, d decision.Decision) bool {
 
 // willWaitEnd reports whether a wait for the member in progress ends without a person.
 func willWaitEnd(s *state.State, reason string, m *view.Member) bool {
-	if s.HasEffect(effect.ReplacesData) && !member.IsHealthyVoter(m) && s.CountHealthyVoters() < s.Membership.Quorum() {
+	if s.HasEffect(state.ReplacesData) && !member.IsHealthyVoter(m) && s.CountHealthyVoters() < s.Membership.Quorum() {
 		return false // Without a quorum, no member can be added or promoted.
 	}
 	switch reason {
@@ -76,7 +75,7 @@ func willWaitEnd(s *state.State, reason string, m *view.Member) bool {
 
 // simulateReturn gives a member the state that it has when it is back.
 func simulateReturn(s *state.State, m *view.Member) {
-	s.Now = s.Now.Add(restart.StuckAfter)
+	s.Now = s.Now.Add(workload.StuckAfter)
 	m.ProvisionalUntil = s.Now.Add(m.ProvisionalFor - m.Restart.ReadyTakes)
 	if m.OutOfRoom {
 		simulateRecovery(s, m)
@@ -104,7 +103,7 @@ func simulateReturn(s *state.State, m *view.Member) {
 		lost = lost || c.UID != m.Record.OldClaims[c.Name]
 		c.Bound, c.Right, c.Wrong, c.Resize = true, true, "", view.ResizeDone
 	}
-	if s.HasEffect(effect.ReplacesData) && lost {
+	if s.HasEffect(state.ReplacesData) && lost {
 		// A member with an empty volume joins under a new ID, which the precondition MemberVotesAgain checks.
 		m.ID, m.Alarms = view.NewUID, nil
 	}

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -117,7 +116,7 @@ func estimateReturn(s *state.State, m *view.Member, member estimate.Member) time
 		return member.RestartOnCopy()
 	case s.Storage.Join != "":
 		return member.Rejoin() // The step PrepareVolumes has counted the new volumes.
-	case s.HasEffect(effect.ReplacesData):
+	case s.HasEffect(state.ReplacesData):
 		return member.NewVolume() + estimateAgentComparison(s, m) + member.Rejoin()
 	case m.Pod.UID != m.Record.OldPod:
 		return member.Restart()

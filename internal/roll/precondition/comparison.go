@@ -5,7 +5,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -22,7 +21,7 @@ import (
 // ensureDataIsComparedFirst compares the hashes before storage and the StatefulSet are prepared, so that a refusal leaves both unchanged (rule 13).
 func ensureDataIsComparedFirst(s *state.State, _ *view.Member) *decision.Decision {
 	// This early comparison is made only once, before the first change. ensureLeaderHasMajorityData covers each later member.
-	if !s.HasEffect(effect.ReplacesData) || s.HasBegunAnyMember() || s.Workload.Orphaned || s.Find(func(m *view.Member) bool { return m.Record.Comparison != nil }) != nil {
+	if !s.HasEffect(state.ReplacesData) || s.HasBegunAnyMember() || s.Workload.Orphaned || s.Find(func(m *view.Member) bool { return m.Record.Comparison != nil }) != nil {
 		return nil
 	}
 	if !s.Comparison.ComparesFirst {
@@ -74,7 +73,7 @@ func ensureDataIsComparedBeforeStop(s *state.State, m *view.Member) *decision.De
 	switch overwritten := s.Comparison.PossiblyOverwritten; {
 	case !member.IsHealthyVoter(m), s.CountHealthyVoters() < 2:
 		// Stopping a member that is down already adds no risk, and a comparison needs two members.
-	case s.IsFull() && !s.HasEffect(effect.CopiesVolumes): // No member could be replaced until the database is freed.
+	case s.IsFull() && !s.HasEffect(state.CopiesVolumes): // No member could be replaced until the database is freed.
 	case s.Task.Unequal != "":
 		return refuseStopWithDifferentData(s)
 	case s.Comparison.HasCompared:
@@ -91,7 +90,7 @@ func refuseStopWithDifferentData(s *state.State) *decision.Decision {
 	d := decision.Refuse(safety.RuleCompareData, v1alpha1.TaskReasonDataDiffers,
 		"%s. The task stops no member, because the leader's data may overwrite the data of a member that is stopped. %s",
 		s.Task.Unequal, adviseOnDifference(s))
-	if !s.HasEffect(effect.UpgradesImage) {
+	if !s.HasEffect(state.UpgradesImage) {
 		return d
 	}
 	// A failed task restores the update strategy, and the StatefulSet's controller would then restart the remaining members.
@@ -112,7 +111,7 @@ func checkDataMayBeDiscarded(s *state.State, m *view.Member) *decision.Decision 
 		}
 	}
 	o := discard.Check()
-	if o != nil && inProgress && s.HasEffect(effect.CreatesEmptyClaims) {
+	if o != nil && inProgress && s.HasEffect(state.CreatesEmptyClaims) {
 		// A plain refusal would leave the hold and the new volumes behind. AbandonReplacement makes the procedure clean up first.
 		return decision.AbandonReplacement(m, o.Message)
 	}

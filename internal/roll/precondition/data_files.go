@@ -3,7 +3,6 @@ package precondition
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -83,7 +82,7 @@ func ensureFilesExist(s *state.State, m *view.Member) *decision.Decision {
 // copying pod looks for the files.
 func needsFileCheck(s *state.State, m *view.Member) bool {
 	onlyData := s.Wanted == 1 && m.Wanted && m.Answers
-	restartsOnVolume := !s.HasEffect(effect.ReplacesData) && !s.HasEffect(effect.CopiesVolumes)
+	restartsOnVolume := !s.HasEffect(state.ReplacesData) && !s.HasEffect(state.CopiesVolumes)
 	avoidable := !s.Task.Image.Recorded && !m.Pod.Terminating
 	canLook := !s.Local && m.Measurement.Impossible == ""
 	return onlyData && restartsOnVolume && avoidable && canLook

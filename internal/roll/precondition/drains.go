@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -61,7 +60,7 @@ func ensureBudgetExists(s *state.State, _ *view.Member) *decision.Decision {
 // itself denies evictions instead.
 func checkLearnersAreNotReady(s *state.State, _ *view.Member) *decision.Decision {
 	switch {
-	case s.Workload.Set == view.SetUnknown || !s.HasEffect(effect.ReplacesData) || s.HasEffect(effect.JoinsMember):
+	case s.Workload.Set == view.SetUnknown || !s.HasEffect(state.ReplacesData) || s.HasEffect(state.JoinsMember):
 		return nil
 	case !s.Workload.ReadinessProbe:
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNoReadinessProbe,

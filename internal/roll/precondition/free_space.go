@@ -7,7 +7,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
@@ -77,7 +76,7 @@ func isUnmeasured(s *state.State, m *view.Member) bool {
 // ensureMeasuredSpaceSuffices measures the free space, and ends the task if there is too little. Waiting would lock out the task that enlarges the
 // volume.
 func ensureMeasuredSpaceSuffices(s *state.State, m *view.Member) *decision.Decision {
-	if !s.HasEffect(effect.Defragments) {
+	if !s.HasEffect(state.Defragments) {
 		return nil
 	}
 	if d := ensureFreeSpaceIsKnown(s, m); d != nil {
@@ -109,7 +108,7 @@ func checkSpaceStillSuffices(s *state.State, m *view.Member) *decision.Decision 
 // mayNeedSpace reports whether the member may have to be defragmented. Before a compaction, that applies to every healthy pending member.
 func mayNeedSpace(s *state.State, m *view.Member) bool {
 	awaitsCompaction := s.WillCompact() && member.IsPending(m) && member.IsHealthyVoter(m)
-	return s.HasEffect(effect.Defragments) && (s.IsWorthDefragmenting(m) || awaitsCompaction)
+	return s.HasEffect(state.Defragments) && (s.IsWorthDefragmenting(m) || awaitsCompaction)
 }
 
 // isFreeSpaceFinal reports whether the figure for the free space will not be updated. Only an agent reports new figures.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
@@ -66,7 +65,7 @@ func listOfStep(s *state.State, chosen step.Step, m *view.Member) (all List) {
 	own, isListed := beforeDisruption[chosen.Name]
 	add(own, isListed)
 	add(BeforeEviction, !isListed && (chosen.Name.Disrupts() || declared.Has(safety.StopsMember)))
-	add(BeforeStop, declared.Has(safety.StopsMember) || (beginsMember && s.HasEffect(effect.RestartsPods)))
+	add(BeforeStop, declared.Has(safety.StopsMember) || (beginsMember && s.HasEffect(state.RestartsPods)))
 	// Past its point of no return, a member needs its new volume, and a failed check would only keep the member down.
 	add(BeforeMakingVolume, declared.Has(safety.MakesVolume) && (m == nil || !s.IsPastPointOfNoReturn(m)))
 	add(BeforeDeletingSet, declared.Has(safety.DeletesSet))
@@ -80,7 +79,7 @@ func listOfStep(s *state.State, chosen step.Step, m *view.Member) (all List) {
 // report a hash.
 func willLeadToDiscard(s *state.State, st step.Step, m *view.Member) bool {
 	switch {
-	case !s.HasEffect(effect.ReplacesData) || m == nil:
+	case !s.HasEffect(state.ReplacesData) || m == nil:
 		return false
 	case st.Name == step.BeginMember:
 		return member.IsPending(m)
@@ -91,7 +90,7 @@ func willLeadToDiscard(s *state.State, st step.Step, m *view.Member) bool {
 // mayCauseCatchUp reports whether a stopped member keeps its data, but gets the leader's database if it misses too many writes. The rollback of an
 // upgrade is left out, because a rollback must be possible after a difference.
 func mayCauseCatchUp(s *state.State) bool {
-	return s.HasEffect(effect.InterruptsMembers) && !s.HasEffect(effect.ReplacesData|effect.RevertsImage)
+	return s.HasEffect(state.InterruptsMembers) && !s.HasEffect(state.ReplacesData|state.RevertsImage)
 }
 
 // needsBudget reports whether a PodDisruptionBudget must exist before the step. A task that evicts pods creates the PDB as its first change, because
@@ -99,5 +98,5 @@ func mayCauseCatchUp(s *state.State) bool {
 // evict a second member.
 func needsBudget(s *state.State, name step.Name) bool {
 	isFirstChange := name == step.BeginMember || (!s.Task.Begun && !name.Records())
-	return name == step.EvictPod || name == step.DeleteClaim || (s.HasEffect(effect.RestartsPods) && isFirstChange)
+	return name == step.EvictPod || name == step.DeleteClaim || (s.HasEffect(state.RestartsPods) && isFirstChange)
 }

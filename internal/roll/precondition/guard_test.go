@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -14,7 +13,7 @@ import (
 
 // A task with an effect that no check has would always pass.
 func TestEveryEffectHasACheck(t *testing.T) {
-	for e := effect.Set(1); e <= effect.AnyTask; e <<= 1 {
+	for e := state.Effects(1); e <= state.AnyTask; e <<= 1 {
 		if len(OfTask(e)) == 0 {
 			t.Errorf("no check applies to the effect %#x", e)
 		}
@@ -29,7 +28,7 @@ func TestEveryStopChecksTheQuorum(t *testing.T) {
 			Claims: []view.Claim{{Bound: true}},
 		})
 	}
-	s := state.ForEffects(&v, effect.RestartsPods)
+	s := state.ForEffects(&v, state.RestartsPods)
 	m := s.Member("b")
 	want := checkQuorumWithoutMember(s, m)
 	if want == nil {

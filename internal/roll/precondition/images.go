@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -52,7 +51,7 @@ func listMembersForTrial(s *state.State, st step.Step) (members []*view.Member) 
 		return nil
 	}
 	for i := range s.Members {
-		if m := &s.Members[i]; s.HasEffect(effect.RestartsPods) && member.IsPending(m) && (s.NeedsChange(m) || s.WillChangeImage()) {
+		if m := &s.Members[i]; s.HasEffect(state.RestartsPods) && member.IsPending(m) && (s.NeedsChange(m) || s.WillChangeImage()) {
 			members = append(members, m)
 		}
 	}
@@ -71,7 +70,7 @@ func ImageTrialNodes(s *state.State, st step.Step) map[string]string {
 	}
 	members := listMembersForTrial(s, st)
 	// The trial for the next member runs during the soak, so that the task does not have to wait for the result.
-	if queue := s.Queue(); st.Name == step.BeginSoak && s.HasEffect(effect.RestartsPods) && len(queue) > 0 && member.IsHealthyVoter(queue[0]) {
+	if queue := s.Queue(); st.Name == step.BeginSoak && s.HasEffect(state.RestartsPods) && len(queue) > 0 && member.IsHealthyVoter(queue[0]) {
 		members = queue[:1]
 	}
 	nodes := map[string]string{}
@@ -91,9 +90,9 @@ func chooseTrialNode(m *view.Member) string {
 // adviseOnImage says how to fix an image that cannot be pulled.
 func adviseOnImage(s *state.State) string {
 	switch {
-	case s.HasEffect(effect.ChangesImage) && s.Task.Begun: // An upgrade does not accept another change of the pod template.
+	case s.HasEffect(state.ChangesImage) && s.Task.Begun: // An upgrade does not accept another change of the pod template.
 		return "Correct the pull secret, or " + repair.MakeImageAvailable
-	case s.HasEffect(effect.ChangesImage):
+	case s.HasEffect(state.ChangesImage):
 		return "Correct --image or the pull secret, or " + repair.MakeImageAvailable
 	case s.Workload.Druid:
 		return "Correct the image in the Etcd or in etcd-druid, or " + repair.MakeImageAvailable

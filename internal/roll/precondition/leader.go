@@ -2,7 +2,6 @@ package precondition
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
@@ -40,7 +39,7 @@ func ensureMemberIsNotLeader(s *state.State, m *view.Member) *decision.Decision 
 		return nil
 	case transferee != nil:
 		return decision.TransferLeadership(m, transferee)
-	case !s.IsPastPointOfNoReturn(m) && s.HasOtherPendingMember(m) && !s.HasEffect(effect.CopiesVolumes):
+	case !s.IsPastPointOfNoReturn(m) && s.HasOtherPendingMember(m) && !s.HasEffect(state.CopiesVolumes):
 		// A copy is not postponed, because that would waste the data that has been copied.
 		return decision.Act(step.Step{Name: step.PostponeMember, Member: m.Name}, "%s became the leader, so the other members come first", m.Name)
 	case fit != nil:

@@ -6,8 +6,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/etcdversion"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -28,7 +26,7 @@ func checkMemberVotesAgain(s *state.State, m *view.Member) *decision.Decision {
 		return decision.AwaitMember(m, v1alpha1.TaskReasonRejoining, "%s %s", m.Name, s.ExplainUnhealthy(m))
 	case s.Membership.Split != "":
 		return awaitEndOfSplit(s)
-	case s.HasEffect(effect.ReplacesData) && m.Record.OldID != "" && m.ID == m.Record.OldID:
+	case s.HasEffect(state.ReplacesData) && m.Record.OldID != "" && m.ID == m.Record.OldID:
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonSameID,
 			"%s has a new volume but its old member ID %s, so the member was not added to the cluster again. "+
 				"For the cause, read the log of the member's agent or backup sidecar", m.Name, m.ID)
@@ -42,7 +40,7 @@ func checkMemberVotesAgain(s *state.State, m *view.Member) *decision.Decision {
 // isStartingAsUsual reports whether failed requests are expected, because the member's new pod has not had the time to load its data.
 func isStartingAsUsual(s *state.State, m *view.Member) bool {
 	usual := estimate.UsualStart(s.LargestDB)
-	if s.HasEffect(effect.ReplacesData) {
+	if s.HasEffect(state.ReplacesData) {
 		usual += s.EstimateFor(m).Rejoin()
 	}
 	isNew := m.Pod.UID != m.Record.OldPod && m.Pod.Age < usual && m.Record.VotingSince.IsZero()
@@ -53,12 +51,12 @@ func isStartingAsUsual(s *state.State, m *view.Member) bool {
 // because a start script kept the data outside the volume.
 func checkDataWasKept(s *state.State, m *view.Member) *decision.Decision {
 	switch {
-	case s.HasEffect(effect.AppliesTemplate|effect.ExpandsVolumes) && m.Revision < m.Record.Revision:
+	case s.HasEffect(state.AppliesTemplate|state.ExpandsVolumes) && m.Revision < m.Record.Revision:
 		return decision.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonDataNotKept,
 			"%s has revision %d in its new pod, but had %d before. Stop the clients, check that etcd's data directory is on the member's PVC, and restore a snapshot. "+
 				"Before you restore, run '%s' to see whether other members still have the data",
 			m.Name, m.Revision, m.Record.Revision, advice.Plugin("doctor").For(s.Key).With("--live"))
-	case !s.HasEffect(effect.CopiesVolumes):
+	case !s.HasEffect(state.CopiesVolumes):
 		return nil
 	case m.Record.OldID != "" && m.ID != m.Record.OldID:
 		return decision.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonDataNotKept,
@@ -76,7 +74,7 @@ func checkClusterMatchesBaseline(s *state.State, m *view.Member) *decision.Decis
 	before := s.Task.Baseline
 	// There is no baseline if the cluster had no quorum when the task began. Only a restart can bring back other data or another version.
 	// An expansion reaches this check only if the member was restarted.
-	if before == nil || !s.HasEffect(effect.RestartsPods|effect.ExpandsVolumes) {
+	if before == nil || !s.HasEffect(state.RestartsPods|state.ExpandsVolumes) {
 		return nil
 	}
 	if s.Revision < before.Revision {
@@ -92,7 +90,7 @@ func checkClusterMatchesBaseline(s *state.State, m *view.Member) *decision.Decis
 		}
 	}
 	// An image tag such as latest can upgrade etcd unnoticed. Once all members have the new minor version, there is no way back.
-	if was := findExpectedVersion(s, m); was != "" && etcdversion.MinorNumber(m.Version) > etcdversion.MinorNumber(was) && !s.HasEffect(effect.ChangesImage) {
+	if was := findExpectedVersion(s, m); was != "" && safety.MinorNumber(m.Version) > safety.MinorNumber(was) && !s.HasEffect(state.ChangesImage) {
 		return decision.Refuse(safety.RuleSameCluster, v1alpha1.TaskReasonWrongVersion,
 			"%s has come back with etcd %s instead of %s. While another member has the old version, set the old image in the pod template again and roll the "+
 				"pods. Alternatively, continue with an upgrade", m.Name, m.Version, was)
@@ -105,7 +103,7 @@ func checkClusterMatchesBaseline(s *state.State, m *view.Member) *decision.Decis
 func findExpectedVersion(s *state.State, m *view.Member) string {
 	voters, others := s.Task.Baseline.Voters, findLowestVersion(s, m)
 	i := slices.IndexFunc(voters, func(v v1alpha1.TaskVoter) bool { return v.Name == m.Name })
-	if i < 0 || etcdversion.MinorNumber(voters[i].Version) < etcdversion.MinorNumber(others) {
+	if i < 0 || safety.MinorNumber(voters[i].Version) < safety.MinorNumber(others) {
 		return others
 	}
 	return voters[i].Version
@@ -114,12 +112,12 @@ func findExpectedVersion(s *state.State, m *view.Member) string {
 // checkMemberIsAsRequested requires that the member has received what the task requests, so that the task would not change the member again.
 func checkMemberIsAsRequested(s *state.State, m *view.Member) *decision.Decision {
 	switch {
-	case s.HasEffect(effect.ReplacesData|effect.CopiesVolumes) && member.FindWrongClaim(m) != nil:
+	case s.HasEffect(state.ReplacesData|state.CopiesVolumes) && member.FindWrongClaim(m) != nil:
 		c := member.FindWrongClaim(m)
 		return decision.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonWrongVolume,
 			"the new PVC %s of %s does not match the request: %s. The StatefulSet was changed during the task. "+
 				"Update your manifest or chart, so that nothing reverts the claim templates. Then run the command again", c.Name, m.Name, c.Wrong)
-	case s.HasEffect(effect.AppliesTemplate) && !m.Pod.Current:
+	case s.HasEffect(state.AppliesTemplate) && !m.Pod.Current:
 		return decision.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonWrongRevision,
 			"the new pod of %s is not from the newest template, because the StatefulSet was changed during the task. Run the command again", m.Name)
 	}

@@ -6,8 +6,6 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/etcdversion"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -62,7 +60,7 @@ func checkStartKeepsData(s *state.State, m *view.Member, next *model.NextPod) *s
 
 // collectStopFacts returns the facts that matter when this procedure stops the member.
 func collectStopFacts(s *state.State, m *view.Member) safety.Stop {
-	stop, keepsData := safety.Stop{Member: m.Name}, !s.HasEffect(effect.ReplacesData)
+	stop, keepsData := safety.Stop{Member: m.Name}, !s.HasEffect(state.ReplacesData)
 	down := s.IsHibernatedCopy() || m.Copy.Pod.Deleting || member.IsHeldAndStopped(m)
 	// The replacement pod is not checked once the task has the member down, because a failure would delay the member's release.
 	if heldDown := m.Copy.Pod.Deleting || member.IsHeldAndStopped(m) || (m.Copy.Guarded && !m.Pod.Exists); !heldDown {
@@ -82,7 +80,7 @@ func collectStopFacts(s *state.State, m *view.Member) safety.Stop {
 	}
 	// A keeper adds the member again with the URLs of its new pod.
 	// A peer URL with the pod's IP address becomes invalid with the pod, which matters only if the member has peers.
-	if s.Wanted > 1 && (keepsData || s.HasEffect(effect.JoinsMember)) && !hasStableAddresses(s) {
+	if s.Wanted > 1 && (keepsData || s.HasEffect(state.JoinsMember)) && !hasStableAddresses(s) {
 		stop.PodURL, _ = safety.AddressURL(m.Join.PeerURLs)
 	}
 	// Only a running member needs a node that fits. A member that is down loses nothing if its replacement pod stays pending.
@@ -117,30 +115,30 @@ func collectStartFacts(s *state.State, m *view.Member) safety.Start {
 	// Without a keeper, nothing tells the other members about a new peer URL, so they would keep connecting to the old port.
 	start.FixedPeerURL = !start.Alone && s.Workload.Keeper == ""
 	// Only an upgrade checks the requirements of a new minor version, so other tasks must not change that version.
-	if !s.HasEffect(effect.ChangesImage) {
+	if !s.HasEffect(state.ChangesImage) {
 		start.Version = findVersionChange(s, m)
-		start.Downgrade = etcdversion.MinorNumber(start.Version.To) < etcdversion.MinorNumber(start.Version.From) && start.Pod.Image.From != ""
+		start.Downgrade = safety.MinorNumber(start.Version.To) < safety.MinorNumber(start.Version.From) && start.Pod.Image.From != ""
 	}
 	return start
 }
 
 // isAboutToRollBack reports whether an aborted upgrade will restore the old template before any pod is created from the current template.
 func isAboutToRollBack(s *state.State) bool {
-	return s.HasEffect(effect.RevertsImage) && s.Workload.Template.State != model.TemplateOld
+	return s.HasEffect(state.RevertsImage) && s.Workload.Template.State != model.TemplateOld
 }
 
 // findVersionChange returns the change of etcd's minor version that the image tag of the replacement pod shows. Returning to the version of the other
 // members does not count as a change.
 func findVersionChange(s *state.State, m *view.Member) model.Difference {
 	image, others := m.Restart.Next.Image, findLowestVersion(s, m)
-	was, to := etcdversion.OfImage(image.From), etcdversion.OfImage(image.To)
+	was, to := safety.VersionOfImage(image.From), safety.VersionOfImage(image.To)
 	from := cmp.Or(m.Version, others, was)
 	// The tags of some images, such as etcd-druid's, are not versions of etcd.
-	tagsMislead := etcdversion.MinorNumber(to) < 0 || (m.Answers && was != "" && !etcdversion.IsSameMinor(was, from))
+	tagsMislead := safety.MinorNumber(to) < 0 || (m.Answers && was != "" && !safety.IsSameMinor(was, from))
 	// An older minor version is accepted if it is the target of an enabled downgrade, or if another member still runs that version. The second case lets
 	// the user undo an accidental upgrade, as checkClusterMatchesBaseline advises.
-	goesBack := etcdversion.IsSameMinor(to, m.Downgrade) || (etcdversion.IsSameMinor(to, others) && etcdversion.MinorNumber(to) < etcdversion.MinorNumber(from))
-	if from == "" || tagsMislead || etcdversion.IsSameMinor(to, from) || goesBack {
+	goesBack := safety.IsSameMinor(to, m.Downgrade) || (safety.IsSameMinor(to, others) && safety.MinorNumber(to) < safety.MinorNumber(from))
+	if from == "" || tagsMislead || safety.IsSameMinor(to, from) || goesBack {
 		return model.Difference{}
 	}
 	return model.Difference{From: from, To: to}
@@ -149,7 +147,7 @@ func findVersionChange(s *state.State, m *view.Member) model.Difference {
 // findLowestVersion returns the oldest version that a member other than m reports. It returns an empty string if no other member reports a version.
 func findLowestVersion(s *state.State, m *view.Member) (lowest string) {
 	for i := range s.Members {
-		if o := &s.Members[i]; o != m && member.HasReportedVersion(o) && (lowest == "" || etcdversion.MinorNumber(o.Version) < etcdversion.MinorNumber(lowest)) {
+		if o := &s.Members[i]; o != m && member.HasReportedVersion(o) && (lowest == "" || safety.MinorNumber(o.Version) < safety.MinorNumber(lowest)) {
 			lowest = o.Version
 		}
 	}

@@ -2,7 +2,6 @@ package precondition
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -21,7 +20,7 @@ func checkMemberIsObserved(s *state.State, m *view.Member) *decision.Decision {
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonPodNotRead, "the pod of %s could not be read", m.Name)
 	case m.ClaimsUnknown:
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonClaimsNotRead, "the PVCs of %s could not be read", m.Name)
-	case s.HasEffect(effect.Defragments) && member.IsHealthyVoter(m) && (m.DB < 0 || m.DBInUse < 0):
+	case s.HasEffect(state.Defragments) && member.IsHealthyVoter(m) && (m.DB < 0 || m.DBInUse < 0):
 		// Without both sizes, the task can tell neither whether to skip the member nor how much free space is needed.
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonSizeNotKnown, "the size in use of the database of %s is unknown", m.Name)
 	}
@@ -43,7 +42,7 @@ func awaitHealthy(m *view.Member) *decision.Decision {
 // checkDataIsNotLost refuses a new task that would wait forever for a member that has lost its data.
 func checkDataIsNotLost(s *state.State, m *view.Member) *decision.Decision {
 	// A task that replaces data is itself the repair. For any other new task, AddAdvice turns the wait below into a refusal.
-	if s.Task.Begun || s.HasEffect(effect.ReplacesData) || !repair.WillStayWithoutData(s, m) || !s.NeedsChange(m) {
+	if s.Task.Begun || s.HasEffect(state.ReplacesData) || !repair.WillStayWithoutData(s, m) || !s.NeedsChange(m) {
 		return nil
 	}
 	return repair.AddAdvice(s, decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMemberUnhealthy, "%s %s", m.Name, s.ExplainUnhealthy(m)))
@@ -53,7 +52,7 @@ func checkDataIsNotLost(s *state.State, m *view.Member) *decision.Decision {
 // member, because the Hold keeps the old data from starting.
 func checkMemberIsNotHeld(s *state.State, m *view.Member) *decision.Decision {
 	isDue := member.IsPending(m) && (s.NeedsChange(m) || s.WillChangeImage())
-	if !m.Held || !isDue || s.HasEffect(effect.RepairsMember) {
+	if !m.Held || !isDue || s.HasEffect(state.RepairsMember) {
 		return nil
 	}
 	return decision.WithNextStep(decision.Refuse(safety.RuleMemberComesBack, v1alpha1.TaskReasonMemberHeld, "%s", repair.AdviseRelease(s, m)))
@@ -63,7 +62,7 @@ func checkMemberIsNotHeld(s *state.State, m *view.Member) *decision.Decision {
 // moves the member, but waits for a rolling update unless the user has requested that method.
 func checkMemberNeedsNoMove(s *state.State, m *view.Member) *decision.Decision {
 	isStranded := m.Pod.Pending && m.Pod.Node == "" && m.Restart.NoNodeForOld != "" && m.Restart.NoNodeForNew == ""
-	movesMember := s.HasEffect(effect.ReplacesData) && (s.Storage.RejoinRequested || s.Operation == "")
+	movesMember := s.HasEffect(state.ReplacesData) && (s.Storage.RejoinRequested || s.Operation == "")
 	if !isStranded || movesMember || s.Task.Begun || s.Task.Type != view.RollVolumes {
 		return nil
 	}

@@ -6,13 +6,12 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety/membership"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/memberchange"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -55,7 +54,7 @@ func checkMembersAreRequested(s *state.State, _ *view.Member) *decision.Decision
 func checkClusterIsNotSplit(s *state.State, _ *view.Member) *decision.Decision {
 	// A running task, or a task that stops no pods, is left to checkMembershipIsStable. For any other task, AddAdvice turns the wait below into a
 	// refusal.
-	if s.Membership.Split == "" || s.Task.Begun || !s.HasEffect(effect.RestartsPods) {
+	if s.Membership.Split == "" || s.Task.Begun || !s.HasEffect(state.RestartsPods) {
 		return nil
 	}
 	return repair.AddAdvice(s, awaitEndOfSplit(s))
@@ -66,7 +65,7 @@ func checkClusterIsNotSplit(s *state.State, _ *view.Member) *decision.Decision {
 func checkMembershipIsStable(s *state.State, _ *view.Member) *decision.Decision {
 	switch {
 	case !s.Membership.Known && !needsNoQuorum(s):
-		if s.Wanted == 1 && s.HasEffect(effect.CopiesVolumes) {
+		if s.Wanted == 1 && s.HasEffect(state.CopiesVolumes) {
 			return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonMembershipNotKnown, "the only member does not respond. "+
 				"If the member crashes because its volume is full, a task with a larger --size can still copy the volume. The cause: %s", s.Membership.Why)
 		}
@@ -99,7 +98,7 @@ func awaitOtherOperation(s *state.State) *decision.Decision {
 // checkOtherMembersAreStable requires that another member is a listed voter that has started. That member must have its data, must not be
 // about to lose the data, and must have no alarm that blocks the task.
 func checkOtherMembersAreStable(s *state.State, m *view.Member) *decision.Decision {
-	noClaim := s.HasEffect(effect.ReplacesData) && !m.ClaimsUnknown && len(m.Claims) == 0 && !m.Serves
+	noClaim := s.HasEffect(state.ReplacesData) && !m.ClaimsUnknown && len(m.Claims) == 0 && !m.Serves
 	switch {
 	case m.Listed == view.NotListed && canOnlyAdd(s), s.MayRepairBefore(m) && len(s.ListBlockingAlarms(m)) == 0:
 		return nil
@@ -114,7 +113,7 @@ func checkOtherMembersAreStable(s *state.State, m *view.Member) *decision.Decisi
 			"a PVC of %s is being deleted, so the member is about to lose its data", m.Name)
 	case m.Wanted && (member.HasUnboundClaim(m) || noClaim):
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonVolumeNotBound, "%s has no volume, and so no data", m.Name)
-	case s.HasEffect(effect.ReplacesData) && m.Wanted && !member.IsHealthyVoter(m) && member.HasFreshClaim(m):
+	case s.HasEffect(state.ReplacesData) && m.Wanted && !member.IsHealthyVoter(m) && member.HasFreshClaim(m):
 		// Two members must never be without data at the same time, even if a large cluster would keep its quorum.
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonNewVolume,
 			"%s has a new volume and may not have copied its data yet. The member %s", m.Name, member.ExplainUnhealthy(m))
@@ -146,9 +145,9 @@ func checkPeerURLsAreKnown(s *state.State, m *view.Member) *decision.Decision {
 
 // checkMemberIsRemovable requires that no process runs with the member's ID, and that the other members form a quorum (rules 1 and 11).
 func checkMemberIsRemovable(s *state.State, m *view.Member) *decision.Decision {
-	err := membership.Removal{Runs: m.Answers, QuorumWithout: !s.IsNeededForQuorum(m)}.Check()
+	err := memberchange.Removal{Runs: m.Answers, QuorumWithout: !s.IsNeededForQuorum(m)}.Check()
 	switch {
-	case errors.Is(err, membership.ErrRuns):
+	case errors.Is(err, memberchange.ErrRuns):
 		return decision.Wait(safety.RuleOneHistory, v1alpha1.TaskReasonPodTerminating, "%s still responds, although its pod has stopped", m.Name)
 	case err != nil:
 		return awaitQuorumWithout(s, m)

@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -51,7 +50,7 @@ const selfHealTime = 10 * time.Second
 // checkOwnerKeepsUpgrade requires that the owner does not work against an upgrade. The procedure itself detects a reverted pod template.
 func checkOwnerKeepsUpgrade(s *state.State, _ *view.Member) *decision.Decision {
 	switch o, image := s.Workload.Owner, s.Task.Image; {
-	case o.Name == "", o.Paused, !s.HasEffect(effect.UpgradesImage):
+	case o.Name == "", o.Paused, !s.HasEffect(state.UpgradesImage):
 	case image.StrategyReverted:
 		return decision.Wait(safety.RuleRespectOwner, v1alpha1.TaskReasonOwnerNotPaused,
 			"the StatefulSet's updateStrategy was reverted during the upgrade, and %s reconciles the StatefulSet. The task keeps OnDelete, and stops no member. "+

@@ -2,53 +2,52 @@ package precondition
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 )
 
 // volumeChanges are the effects of tasks that give members new or larger volumes.
-const volumeChanges = effect.CopiesVolumes | effect.ExpandsVolumes | effect.ReplacesData
+const volumeChanges = state.CopiesVolumes | state.ExpandsVolumes | state.ReplacesData
 
 // byTaskEffect has the preconditions of whole tasks. A check applies if the procedure declares one of the check's effects. effect.AnyTask does not
 // match a task that changes no member.
 var byTaskEffect = []struct {
-	effects effect.Set
+	effects state.Effects
 	check   check
 }{
-	{effect.InterruptsMembers, checkEnoughMembers},
-	{effect.RepairsMember, checkOthersHaveQuorum},
-	{effect.RepairsMember, forTaskMembers(checkLossIsAccepted)},
-	{effect.AppliesTemplate, checkOnlyTaskReplacesPods},
+	{state.InterruptsMembers, checkEnoughMembers},
+	{state.RepairsMember, checkOthersHaveQuorum},
+	{state.RepairsMember, forTaskMembers(checkLossIsAccepted)},
+	{state.AppliesTemplate, checkOnlyTaskReplacesPods},
 	{volumeChanges, checkSetCanBeRecreated},
-	{effect.ReplacesData, checkLearnersAreNotReady},
-	{effect.RestartsPods, checkBudgetProtectsQuorum},
-	{effect.RepairsMember | effect.CreatesEmptyClaims, forTaskMembers(checkNodeIsFenced)},
+	{state.ReplacesData, checkLearnersAreNotReady},
+	{state.RestartsPods, checkBudgetProtectsQuorum},
+	{state.RepairsMember | state.CreatesEmptyClaims, forTaskMembers(checkNodeIsFenced)},
 	{volumeChanges, checkVolumesCanBeMade},
-	{effect.CopiesVolumes, forTaskMembers(checkDataCanBeCopied)},
-	{effect.CopiesVolumes, forTaskMembers(checkRestartFitsDowntime)},
-	{effect.ReplacesData, forAllMembers(checkNoKnownBadVersion)},
-	{effect.ReplacesData, forAllMembers(checkVersionsAreNotMixed)},
-	{effect.JoinsMember, forTaskMembers(checkPeerURLsAreKnown)},
-	{effect.Defragments, forTaskMembers(checkFreeSpaceIsMeasurable)},
-	{effect.Defragments, forTaskMembers(checkReportedSpaceSuffices)},
-	{effect.Defragments, forTaskMembers(checkLivenessProbeWaits)},
-	{effect.Defragments, forTaskMembers(checkVersionCanDefragment)},
-	{effect.UpgradesImage, forAllMembers(checkNoMemberIsLeftBehind)},
-	{effect.UpgradesImage, checkTemplateCanChange},
-	{effect.UpgradesImage, checkUpgradePathExists},
-	{effect.UpgradesImage, forAllMembers(checkReadyForVersion)},
-	{effect.UpgradesImage, checkFlagsAreSupported},
-	{effect.UpgradesImage, forAllMembers(checkNoDowngrade)},
-	{effect.AnyTask, checkClusterIsNotSplit},
-	{effect.RestartsPods, forTaskMembers(checkMemberIsNotHeld)},
-	{effect.CopiesVolumes | effect.ReplacesData, forTaskMembers(checkMemberNeedsNoMove)},
-	{effect.AnyTask, forTaskMembers(checkDataIsNotLost)},
-	{effect.RestartsPods, checkAllMembersCanReturn},
-	{effect.AnyTask, checkOwnerAllowsTask},
+	{state.CopiesVolumes, forTaskMembers(checkDataCanBeCopied)},
+	{state.CopiesVolumes, forTaskMembers(checkRestartFitsDowntime)},
+	{state.ReplacesData, forAllMembers(checkNoKnownBadVersion)},
+	{state.ReplacesData, forAllMembers(checkVersionsAreNotMixed)},
+	{state.JoinsMember, forTaskMembers(checkPeerURLsAreKnown)},
+	{state.Defragments, forTaskMembers(checkFreeSpaceIsMeasurable)},
+	{state.Defragments, forTaskMembers(checkReportedSpaceSuffices)},
+	{state.Defragments, forTaskMembers(checkLivenessProbeWaits)},
+	{state.Defragments, forTaskMembers(checkVersionCanDefragment)},
+	{state.UpgradesImage, forAllMembers(checkNoMemberIsLeftBehind)},
+	{state.UpgradesImage, checkTemplateCanChange},
+	{state.UpgradesImage, checkUpgradePathExists},
+	{state.UpgradesImage, forAllMembers(checkReadyForVersion)},
+	{state.UpgradesImage, checkFlagsAreSupported},
+	{state.UpgradesImage, forAllMembers(checkNoDowngrade)},
+	{state.AnyTask, checkClusterIsNotSplit},
+	{state.RestartsPods, forTaskMembers(checkMemberIsNotHeld)},
+	{state.CopiesVolumes | state.ReplacesData, forTaskMembers(checkMemberNeedsNoMove)},
+	{state.AnyTask, forTaskMembers(checkDataIsNotLost)},
+	{state.RestartsPods, checkAllMembersCanReturn},
+	{state.AnyTask, checkOwnerAllowsTask},
 }
 
 // OfTask returns the preconditions of a task with these effects.
-func OfTask(effects effect.Set) (list List) {
+func OfTask(effects state.Effects) (list List) {
 	for _, row := range byTaskEffect {
 		if row.effects.Has(effects) {
 			list = append(list, row.check)

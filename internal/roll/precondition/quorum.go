@@ -5,7 +5,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -20,7 +19,7 @@ import (
 // 9). Two members have no quorum while one is down (rule 1).
 func checkEnoughMembers(s *state.State, _ *view.Member) *decision.Decision {
 	switch {
-	case s.Wanted == 1 && s.HasEffect(effect.ReplacesData):
+	case s.Wanted == 1 && s.HasEffect(state.ReplacesData):
 		return decision.Refuse(safety.RuleProtectSingleMember, v1alpha1.TaskReasonSingleMember,
 			"the only member's volume has the only copy of the data, so the member cannot rejoin. Use --method copy with --allow-downtime")
 	case s.Wanted == 1 && !s.Task.AllowDowntime:
@@ -89,7 +88,7 @@ func checkClusterHasQuorum(s *state.State, _ *view.Member) *decision.Decision {
 // leader must be known, too (rule 7).
 func checkQuorumWithoutMember(s *state.State, m *view.Member) *decision.Decision {
 	switch {
-	case s.Wanted == 1 && s.Task.AllowDowntime && !s.HasEffect(effect.ReplacesData):
+	case s.Wanted == 1 && s.Task.AllowDowntime && !s.HasEffect(state.ReplacesData):
 		return nil
 	case needsNoQuorum(s):
 		return nil
@@ -132,7 +131,7 @@ func joinWithPrefix(prefix string, items []string) string {
 
 // needsNoQuorum reports whether the next member is down already and keeps its data, so that stopping the member takes nothing from the cluster.
 func needsNoQuorum(s *state.State) bool {
-	if !s.HasEffect(effect.CopiesVolumes) {
+	if !s.HasEffect(state.CopiesVolumes) {
 		return false
 	}
 	next := s.FindCurrentOrNext()

@@ -2,7 +2,6 @@ package precondition
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -13,7 +12,7 @@ import (
 // ensureMemberHasSoaked requires that the member has voted without interruption for its soak. If another member follows, the new pod must be
 // ready at the end, because the member counts for neither its Service nor its PodDisruptionBudget until then.
 func ensureMemberHasSoaked(s *state.State, m *view.Member) *decision.Decision {
-	hasNewPod := s.HasEffect(effect.CopiesVolumes | effect.AppliesTemplate | effect.ReplacesData | effect.ExpandsVolumes)
+	hasNewPod := s.HasEffect(state.CopiesVolumes | state.AppliesTemplate | state.ReplacesData | state.ExpandsVolumes)
 	// Under NOSPACE the usual probes fail for every member. A task that is to pause or end must not wait for a pod that may never be ready.
 	isUnready := m.Pod.Exists && !m.Pod.Ready
 	awaitsPod := hasNewPod && isUnready && !s.IsFull() && s.Task.Desired == v1alpha1.DesiredRun

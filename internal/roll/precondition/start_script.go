@@ -5,7 +5,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety/membership"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/memberchange"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -14,7 +14,7 @@ import (
 func checkQuorumHasSettled(s *state.State, m *view.Member) *decision.Decision {
 	provisional := s.ListProvisionalVoters(m)
 	// QuorumWithoutMember decides whether a member that the quorum needs may stop.
-	if s.IsNeededForQuorum(m) || membership.QuorumWithout(s.CountHealthyWithout(m)-len(provisional), s.Membership.Voters) {
+	if s.IsNeededForQuorum(m) || memberchange.QuorumWithout(s.CountHealthyWithout(m)-len(provisional), s.Membership.Voters) {
 		return nil
 	}
 	return decision.Wait(safety.RuleKeepQuorum, v1alpha1.TaskReasonSettling,

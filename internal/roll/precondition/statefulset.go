@@ -2,7 +2,6 @@ package precondition
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -77,7 +76,7 @@ func checkPodWillBeRecreated(s *state.State, m *view.Member) *decision.Decision 
 // then delete the pods (kubernetes#131284).
 func checkSetIsDeletedOnce(s *state.State, _ *view.Member) *decision.Decision {
 	w := &s.Workload
-	rejoinsByKeeper := s.HasEffect(effect.ReplacesData) && !s.HasEffect(effect.JoinsMember)
+	rejoinsByKeeper := s.HasEffect(state.ReplacesData) && !s.HasEffect(state.JoinsMember)
 	switch {
 	case w.Set != view.SetPresent || w.Right:
 		// There is nothing to delete, or the StatefulSet already has the settings that the task needs (Right).

@@ -7,8 +7,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/etcdversion"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
@@ -57,7 +55,7 @@ func checkUpgradePathExists(s *state.State, m *view.Member) *decision.Decision {
 	case s.Task.Image.Version == "":
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonVersionNotKnown,
 			"the image's tag does not show the version of etcd. Specify the version with --version")
-	case !etcdversion.IsKnownTarget(s.Task.Image.Version):
+	case !safety.IsKnownTarget(s.Task.Image.Version):
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonNotSupported,
 			"this version of kubectl-etcdmember does not know how to upgrade to etcd %s. Check for a newer release of kubectl-etcdmember", safety.Minor(s.Task.Image.Version))
 	case safety.KnownBad(s.Task.Image.Version) != "":
@@ -80,7 +78,7 @@ func checkVersionDistance(s *state.State, m *view.Member) *decision.Decision {
 			"%s runs etcd %s, and the task cannot downgrade to %s. Specify a newer image", m.Name, m.Version, s.Task.Image.Version)
 	case countMinorsBehind(s, m) > 1:
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonWrongVersion,
-			"%s runs etcd %s, and an upgrade cannot skip a minor version. Upgrade to 3.%d first", m.Name, m.Version, etcdversion.MinorNumber(m.Version)+1)
+			"%s runs etcd %s, and an upgrade cannot skip a minor version. Upgrade to 3.%d first", m.Name, m.Version, safety.MinorNumber(m.Version)+1)
 	}
 	return nil
 }
@@ -90,11 +88,11 @@ func checkReadyForVersion(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case !m.Wanted || !m.Answers || countMinorsBehind(s, m) != 1:
 		return nil
-	case etcdversion.IsPatchTooOld(m.Version, s.Task.Image.Version):
+	case safety.IsPatchTooOld(m.Version, s.Task.Image.Version):
 		to := safety.Minor(s.Task.Image.Version)
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonKnownBadVersion,
-			"%s runs etcd %s. Upgrade to %s or a newer patch release before you upgrade to %s", m.Name, m.Version, etcdversion.OldestPatchBefore(to), to)
-	case etcdversion.MinorNumber(m.Version) >= 6 && !s.Task.Image.Recorded && !etcdversion.IsSameMinor(m.StorageVersion, m.Version):
+			"%s runs etcd %s. Upgrade to %s or a newer patch release before you upgrade to %s", m.Name, m.Version, safety.OldestPatchBefore(to), to)
+	case safety.MinorNumber(m.Version) >= 6 && !s.Task.Image.Recorded && !safety.IsSameMinor(m.StorageVersion, m.Version):
 		// etcd reports a storage version since 3.6.
 		return decision.Wait(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonVersionsMixed,
 			"%s runs etcd %s, but its storage version is %s, so the upgrade to %s is not complete",
@@ -105,7 +103,7 @@ func checkReadyForVersion(s *state.State, m *view.Member) *decision.Decision {
 
 // countMinorsBehind returns how many minor versions the member is behind the new version.
 func countMinorsBehind(s *state.State, m *view.Member) int {
-	return etcdversion.MinorNumber(s.Task.Image.Version) - etcdversion.MinorNumber(m.Version)
+	return safety.MinorNumber(s.Task.Image.Version) - safety.MinorNumber(m.Version)
 }
 
 // checkFlagsAreSupported requires that the new version accepts all flags. etcd does not start with an unknown flag.
@@ -121,7 +119,7 @@ func checkFlagsAreSupported(s *state.State, _ *view.Member) *decision.Decision {
 // listRemovedFlags returns the flags of the pod template that the new version rejects.
 func listRemovedFlags(s *state.State) (flags []string) {
 	for _, f := range slices.Concat(s.Workload.Template.Flags, s.Workload.Template.Settings) {
-		if etcdversion.IsFlagRemoved(safety.Minor(s.Task.Image.Version), f) {
+		if safety.IsFlagRemoved(safety.Minor(s.Task.Image.Version), f) {
 			flags = append(flags, "--"+f)
 		}
 	}
@@ -150,7 +148,7 @@ func checkHealthyForUpgrade(s *state.State, m *view.Member) *decision.Decision {
 // old image no longer starts.
 func checkFinishIsConfirmed(s *state.State, m *view.Member) *decision.Decision {
 	switch {
-	case s.HasEffect(effect.RevertsImage) || s.Task.Finish || etcdversion.IsSameMinor(m.Version, s.Task.Image.Version):
+	case s.HasEffect(state.RevertsImage) || s.Task.Finish || safety.IsSameMinor(m.Version, s.Task.Image.Version):
 		// A rollback and a change of the patch release do not raise the cluster version.
 		return nil
 	case s.Find(func(o *view.Member) bool { return o.Name != m.Name && s.MayRunOldImage(o) }) == nil:

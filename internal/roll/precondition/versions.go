@@ -4,8 +4,6 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/etcdversion"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -50,7 +48,7 @@ func refuseBadVersion(m *view.Member) *decision.Decision {
 // checkVersionsAreNotMixed refuses to remove and add members while they run different minor versions.
 func checkVersionsAreNotMixed(s *state.State, m *view.Member) *decision.Decision {
 	first := s.Find(member.HasReportedVersion)
-	if member.HasReportedVersion(m) && m != first && !etcdversion.IsSameMinor(m.Version, first.Version) {
+	if member.HasReportedVersion(m) && m != first && !safety.IsSameMinor(m.Version, first.Version) {
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonVersionsMixed,
 			"%s runs etcd %s, but %s runs %s. Finish the upgrade first, so that all members run the same minor version. Then run the command again", first.Name, first.Version, m.Name, m.Version)
 	}
@@ -60,7 +58,7 @@ func checkVersionsAreNotMixed(s *state.State, m *view.Member) *decision.Decision
 // checkMemberCanRejoin waits if another member is down and the version of etcd would therefore refuse to add m again.
 func checkMemberCanRejoin(s *state.State, m *view.Member) *decision.Decision {
 	// Past its point of no return, m has given up its data already, so waiting would protect nothing.
-	if !s.HasEffect(effect.ReplacesData) || s.IsPastPointOfNoReturn(m) {
+	if !s.HasEffect(state.ReplacesData) || s.IsPastPointOfNoReturn(m) {
 		return nil
 	}
 	if down := s.FindVoterBlockingAdd(m); down != nil {

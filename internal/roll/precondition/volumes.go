@@ -2,7 +2,6 @@ package precondition
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -16,13 +15,13 @@ import (
 func checkVolumesCanBeMade(s *state.State, _ *view.Member) *decision.Decision {
 	claimless := s.Find(func(m *view.Member) bool { return member.IsPending(m) && member.IsRunningWithoutClaim(m) })
 	// A StorageClass without a provisioner has a fixed supply of volumes. An empty supply only matters if a member has yet to take a volume.
-	takesVolume := s.HasEffect(effect.ReplacesData)
-	if s.HasEffect(effect.CopiesVolumes | effect.CreatesEmptyClaims) {
+	takesVolume := s.HasEffect(state.ReplacesData)
+	if s.HasEffect(state.CopiesVolumes | state.CreatesEmptyClaims) {
 		takesVolume = s.IsBeforeNextMember() // A member that has begun already has its volume.
 	}
 	// The copying pod mounts the old and the new volumes on the member's node, so the new StorageClass must allow that node.
 	excluded := s.Find(func(m *view.Member) bool {
-		return s.HasEffect(effect.CopiesVolumes) && member.IsPending(m) && m.Unmountable != "" && s.NeedsChange(m)
+		return s.HasEffect(state.CopiesVolumes) && member.IsPending(m) && m.Unmountable != "" && s.NeedsChange(m)
 	})
 	objection := s.Storage.Objection
 	if excluded != nil {
@@ -48,10 +47,10 @@ func checkVolumesCanBeMade(s *state.State, _ *view.Member) *decision.Decision {
 		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonTooSmall, "%s", s.Storage.TooSmall)
 	case s.Storage.NoVolume != "" && takesVolume:
 		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoVolume, "%s", s.Storage.NoVolume)
-	case !s.HasEffect(effect.ReplacesData):
+	case !s.HasEffect(state.ReplacesData):
 		// The remaining cases only concern members that start without their data.
 		return nil
-	case s.Workload.Keeper == "" && !s.HasEffect(effect.JoinsMember):
+	case s.Workload.Keeper == "" && !s.HasEffect(state.JoinsMember):
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoKeeper,
 			"not every member is known to have a backup sidecar that holds its Lease. Without that Lease, a member that lost its data would start a new "+
 				"cluster. Try again when the Leases have holders, some seconds after the members have started. To roll volumes, you can also use --method copy")
@@ -70,10 +69,10 @@ func checkStorageIsNotShared(s *state.State, m *view.Member) *decision.Decision 
 // replaces (rule 5).
 func checkClaimsAreFree(s *state.State, m *view.Member) *decision.Decision {
 	switch {
-	case member.HasTerminatingClaim(m) && !s.HasEffect(effect.ReplacesData):
+	case member.HasTerminatingClaim(m) && !s.HasEffect(state.ReplacesData):
 		return decision.Wait(safety.RuleRetainData, v1alpha1.TaskReasonClaimTerminating,
 			"a PVC of %s is being deleted, so the data would be lost when the pod is deleted", m.Name)
-	case member.FindBlockedClaim(m) != nil && s.HasEffect(effect.ReplacesData|effect.CopiesVolumes):
+	case member.FindBlockedClaim(m) != nil && s.HasEffect(state.ReplacesData|state.CopiesVolumes):
 		c := member.FindBlockedClaim(m)
 		return decision.Wait(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonClaimInUse,
 			"PVC %s of %s cannot be deleted, because %s would block the deletion. Remove that pod or finalizer first", c.Name, m.Name, c.Held)

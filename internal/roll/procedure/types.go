@@ -7,19 +7,16 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/etcdversion"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/archive"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/copying"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/defragmentation"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/expansion"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/leader"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/pods"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/rejoin"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/replacement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/upgrade"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/volumecopy"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -33,7 +30,7 @@ type taskType struct {
 
 // taskTypes lists the types of task that are rolls.
 var taskTypes = map[view.Type]taskType{
-	view.RollPods: {choose: always(pods.Procedure{})},
+	view.RollPods: {choose: always(podRoll{})},
 	view.RollVolumes: {choose: chooseVolumeMethod, configure: func(t *view.Task, c v1alpha1.TaskConfig) {
 		if limit := c.RollVolumes.MaxDowntime; limit != nil {
 			t.MaxDowntime = limit.Duration
@@ -46,13 +43,13 @@ var taskTypes = map[view.Type]taskType{
 			t.Compact = &c.Defragment.CompactAfter.Duration
 		}
 	}},
-	view.MoveLeader: {choose: always(leader.Procedure{}), configure: func(t *view.Task, c v1alpha1.TaskConfig) { t.MoveTo = c.MoveLeader.To }},
+	view.MoveLeader: {choose: always(leaderMove{}), configure: func(t *view.Task, c v1alpha1.TaskConfig) { t.MoveTo = c.MoveLeader.To }},
 	view.Archive:    {choose: always(archive.Procedure{}), configure: func(t *view.Task, c v1alpha1.TaskConfig) { t.Archive = c.Archive.Mode }},
 	view.Replace: {choose: replacement.Choose, configure: func(t *view.Task, c v1alpha1.TaskConfig) {
 		t.Fenced, t.AllowDataLoss = ptr.Deref(c.Replace.Fenced, false), ptr.Deref(c.Replace.AllowDataLoss, false)
 	}},
 	view.Upgrade: {choose: upgrade.Choose, configure: func(t *view.Task, c v1alpha1.TaskConfig) {
-		t.Image.Version = cmp.Or(c.Upgrade.Version, etcdversion.OfImage(c.Upgrade.Image))
+		t.Image.Version = cmp.Or(c.Upgrade.Version, safety.VersionOfImage(c.Upgrade.Image))
 	}},
 }
 
@@ -63,9 +60,9 @@ func always(p state.Procedure) func(*state.State) state.Procedure {
 func chooseVolumeMethod(s *state.State) state.Procedure {
 	switch {
 	case s.Storage.Copy:
-		return volumecopy.Procedure{IsHibernated: s.Hibernated}
+		return copying.Procedure{IsHibernated: s.Hibernated}
 	case s.Storage.Expand:
-		return expansion.Procedure{}
+		return Expansion{}
 	case s.Storage.Join != "":
 		return replacement.OfEachMember(s)
 	default:
@@ -112,7 +109,7 @@ func DescribeMethod(s *state.State) string {
 		return "the cluster stays hibernated, so the copies are compared with the old volumes, and no member is queried"
 	case s.Wanted == 1 && len(s.Members) > 0:
 		// The downtime of a single member is an outage of the cluster, so the plan explains how long that outage lasts.
-		return volumecopy.DescribeDowntime(s, &s.Members[0])
+		return copying.DescribeDowntime(s, &s.Members[0])
 	}
 	return ""
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -100,7 +99,7 @@ const MakeImageAvailable = "make the image available to the node"
 // isBroken reports whether a member is unhealthy, and waiting is not expected to change that.
 func isBroken(s *state.State, m *view.Member) bool {
 	isCatchingUp := m.Listed == view.Learner && m.Answers
-	isDeletedByTask := s.HasEffect(effect.ReplacesData) && m.Task
+	isDeletedByTask := s.HasEffect(state.ReplacesData) && m.Task
 	switch {
 	case !m.Wanted, member.IsHealthyVoter(m), m.Pod.Unknown, m.Pod.Terminating, isCatchingUp:
 		// These members need no repair, are in a temporary state, or cannot be evaluated.

@@ -3,7 +3,6 @@ package state
 import (
 	"time"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -39,7 +38,7 @@ func (p ComparisonPolicy) HasExpired(result *v1alpha1.TaskComparison, now time.T
 
 func (s *State) chooseComparisonPolicy() ComparisonPolicy {
 	const large = "the database is large"
-	enlargesByCopy := s.HasEffect(effect.CopiesVolumes) && s.Find(s.AwaitsLargerVolume) != nil
+	enlargesByCopy := s.HasEffect(CopiesVolumes) && s.Find(s.AwaitsLargerVolume) != nil
 	switch {
 	case s.Task.CompareFirst:
 		return s.compareAlways("before the work, since --compare-first is set")
@@ -49,11 +48,11 @@ func (s *State) chooseComparisonPolicy() ComparisonPolicy {
 		return s.compareOnce(s.SignOfDifference)
 	case enlargesByCopy:
 		return s.compareAfterCatchUp("a comparison could fill the old volumes")
-	case s.HasEffect(effect.RepairsMember) && s.Find(func(m *view.Member) bool { return m.Task && m.Serves }) == nil:
+	case s.HasEffect(RepairsMember) && s.Find(func(m *view.Member) bool { return m.Task && m.Serves }) == nil:
 		return s.compareLater("the member is down and " + large)
-	case s.HasEffect(effect.ReplacesData):
+	case s.HasEffect(ReplacesData):
 		return s.compareOnce("a member that serves gives up its data")
-	case s.HasEffect(effect.RestartsPods):
+	case s.HasEffect(RestartsPods):
 		return s.compareAfterCatchUp(large)
 	}
 	return s.compareLater(large)
@@ -93,7 +92,7 @@ func (s *State) AwaitsLargerVolume(m *view.Member) bool {
 }
 
 func (s *State) listPossiblyOverwritten() (names []string) {
-	if !s.HasEffect(effect.RestartsPods) || s.HasEffect(effect.ReplacesData) || s.hasCompared() {
+	if !s.HasEffect(RestartsPods) || s.HasEffect(ReplacesData) || s.hasCompared() {
 		return nil
 	}
 	for _, m := range s.Members {

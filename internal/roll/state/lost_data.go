@@ -1,7 +1,6 @@
 package state
 
 import (
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 )
@@ -12,7 +11,7 @@ import (
 // MayRepairBefore reports whether the task may continue although the other member has no data. The task must not weaken the cluster, so the
 // task's member must be down already, or must have given up its data.
 func (s *State) MayRepairBefore(other *view.Member) bool {
-	if !s.HasEffect(effect.RepairsMember) || other.Task || !s.isBeyondRecovery(other) {
+	if !s.HasEffect(RepairsMember) || other.Task || !s.isBeyondRecovery(other) {
 		return false
 	}
 	m := s.FindCurrentOrNext()

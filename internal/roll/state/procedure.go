@@ -2,14 +2,13 @@ package state
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 )
 
 // Procedure describes how a task changes its members. The packages below internal/roll/procedure implement it, and package engine calls it.
 type Procedure interface {
 	// Effects declares what the procedure does to the cluster. The effects select the preconditions of the task.
-	Effects() effect.Set
+	Effects() Effects
 	// NeedsChange reports whether a member differs from what the task requests.
 	NeedsChange(s *State, m *view.Member) bool
 	// ExplainSkip returns the message for a member that needs no change.
@@ -46,17 +45,17 @@ func (Defaults) Conclude(*State) *decision.Decision { return nil }
 
 // ForEffects returns a State with which a caller that has no procedure can check preconditions. Every member of that State needs the change, and no
 // member is past its point of no return.
-func ForEffects(v *view.View, effects effect.Set) *State {
+func ForEffects(v *view.View, effects Effects) *State {
 	return New(v, effectsOnly{effects: effects})
 }
 
 // effectsOnly is a Procedure that declares effects and has no steps.
 type effectsOnly struct {
 	Defaults
-	effects effect.Set
+	effects Effects
 }
 
-func (p effectsOnly) Effects() effect.Set { return p.effects }
+func (p effectsOnly) Effects() Effects { return p.effects }
 
 func (effectsOnly) NeedsChange(*State, *view.Member) bool { return true }
 

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -87,15 +86,15 @@ func (s *State) IsAwaitingTurn(m *view.Member) bool {
 	if !m.Task || m.Record.Phase == v1alpha1.TaskMemberInProgress {
 		return false
 	}
-	hasFailed := s.HasEffect(effect.AppliesTemplate) && !s.HasEffect(effect.ChangesImage) && m.Pod.Class == view.PodDead && m.Pod.Exists
-	mayBeDueAgain := hasFailed || s.HasEffect(effect.RevertsImage)
+	hasFailed := s.HasEffect(AppliesTemplate) && !s.HasEffect(ChangesImage) && m.Pod.Class == view.PodDead && m.Pod.Exists
+	mayBeDueAgain := hasFailed || s.HasEffect(RevertsImage)
 	return member.IsPending(m) || s.IsAboutToLoseData(m) || (mayBeDueAgain && s.NeedsChange(m))
 }
 
 // IsAboutToLoseData reports whether the task replaces data and a PVC of the member is being deleted. Such a member comes first even if it is the
 // leader, because no other member can be disrupted until that member is repaired.
 func (s *State) IsAboutToLoseData(m *view.Member) bool {
-	return s.HasEffect(effect.ReplacesData) && member.HasTerminatingClaim(m)
+	return s.HasEffect(ReplacesData) && member.HasTerminatingClaim(m)
 }
 
 // HasOtherPendingMember reports whether a member other than m has yet to be changed.
@@ -123,7 +122,7 @@ func (s *State) HasBegunAnyMember() bool {
 
 // HaveAllRejoined reports whether the task has given members the leader's data, and no member is left.
 func (s *State) HaveAllRejoined() bool {
-	return s.HasEffect(effect.ReplacesData) && s.AreMembersFinished() && s.HasMemberInPhase(v1alpha1.TaskMemberDone)
+	return s.HasEffect(ReplacesData) && s.AreMembersFinished() && s.HasMemberInPhase(v1alpha1.TaskMemberDone)
 }
 
 // AreMembersFinished reports whether each member of the task is done or skipped.

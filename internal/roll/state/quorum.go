@@ -4,10 +4,9 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety/membership"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/memberchange"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -43,7 +42,7 @@ func (s *State) CountHealthyWithout(m *view.Member) int {
 // IsNeededForQuorum reports whether the cluster would lack a quorum if m never came back (rule 1). The quorum is computed from the current member
 // list, which includes m.
 func (s *State) IsNeededForQuorum(m *view.Member) bool {
-	return !membership.QuorumWithout(s.CountHealthyWithout(m), s.Membership.Voters)
+	return !memberchange.QuorumWithout(s.CountHealthyWithout(m), s.Membership.Voters)
 }
 
 // ListProvisionalVoters returns the healthy voters other than m whose start script may still restart etcd. The voter for which that ends soonest
@@ -84,7 +83,7 @@ func (s *State) ListBlockingAlarms(m *view.Member) []string {
 // willDiscardData reports whether a member has yet to give up its data. A member that has left the member list does not count. That member must rejoin
 // first, because a full cluster cannot be freed while it has a learner.
 func (s *State) willDiscardData() bool {
-	if !s.HasEffect(effect.ReplacesData) {
+	if !s.HasEffect(ReplacesData) {
 		return false
 	}
 	if m, _ := s.FindMemberInProgress(); m != nil {

@@ -3,7 +3,6 @@ package state
 import (
 	"time"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -38,11 +37,11 @@ func (s *State) SoakOf(m *view.Member) time.Duration {
 // some time to show, and would otherwise reach all members.
 func (s *State) WillTryChangedPod(m *view.Member) bool {
 	next := m.Restart.Next
-	differs := s.HasEffect(effect.AppliesTemplate) || !m.Pod.Current || (next != nil && len(next.Changes) > 0)
+	differs := s.HasEffect(AppliesTemplate) || !m.Pod.Current || (next != nil && len(next.Changes) > 0)
 	hasTried := func(o *view.Member) bool {
 		return o.Record.Phase == v1alpha1.TaskMemberDone && o.Pod.Current && o.Record.Soak >= v1alpha1.DefaultSoak
 	}
-	return s.HasEffect(effect.RestartsPods) && m.Serves && differs && s.Find(hasTried) == nil
+	return s.HasEffect(RestartsPods) && m.Serves && differs && s.Find(hasTried) == nil
 }
 
 // timeUntilAddressIsKnown returns the time from the return of m until clients know the new address of one restarted member. It returns 0
@@ -62,7 +61,7 @@ func (s *State) timeUntilAddressIsKnown(m *view.Member) time.Duration {
 			first = o.Record.VotingSince
 		}
 	}
-	if unchanged != 1 || !s.HasEffect(effect.RestartsPods) {
+	if unchanged != 1 || !s.HasEffect(RestartsPods) {
 		return 0
 	}
 	// The result stays below DefaultSoak, which marks a member that has tried a changed pod.

@@ -2,10 +2,7 @@
 // these queries. No query changes the View.
 package state
 
-import (
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
-)
+import "github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 
 // State is the input of one decision. It consists of the facts and the procedure that applies to them.
 type State struct {
@@ -28,7 +25,7 @@ func New(v *view.View, p Procedure) *State {
 }
 
 // HasEffect reports whether the procedure declares at least one of the effects.
-func (s *State) HasEffect(effects effect.Set) bool { return s.Procedure.Effects().Has(effects) }
+func (s *State) HasEffect(effects Effects) bool { return s.Procedure.Effects().Has(effects) }
 
 // NeedsChange reports whether a member differs from what the task requests.
 func (s *State) NeedsChange(m *view.Member) bool { return s.Procedure.NeedsChange(s, m) }
@@ -45,16 +42,16 @@ func (s *State) CanHoldMembers() bool {
 }
 
 // IsHibernatedCopy reports whether the task copies the volumes of a hibernated cluster. Such a cluster has no quorum to protect.
-func (s *State) IsHibernatedCopy() bool { return s.Hibernated && s.HasEffect(effect.CopiesVolumes) }
+func (s *State) IsHibernatedCopy() bool { return s.Hibernated && s.HasEffect(CopiesVolumes) }
 
 // CanBeginAnyMember reports whether the task disrupts no member, so that a member may begin while others are unhealthy.
 func (s *State) CanBeginAnyMember() bool {
-	return s.HasEffect(effect.ExpandsVolumes) || s.IsHibernatedCopy()
+	return s.HasEffect(ExpandsVolumes) || s.IsHibernatedCopy()
 }
 
 // NeedsHealthyMember reports whether the task must query or call each member that it changes.
 func (s *State) NeedsHealthyMember() bool {
-	return s.HasEffect(effect.CopiesVolumes|effect.Defragments) && !s.IsHibernatedCopy()
+	return s.HasEffect(CopiesVolumes|Defragments) && !s.IsHibernatedCopy()
 }
 
 // HasReallyBegun reports whether the task has taken a step outside a plan.

@@ -3,7 +3,6 @@ package state
 import (
 	"slices"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -15,7 +14,7 @@ import (
 
 // WillChangeImage reports whether the task has yet to set its image in the pod template.
 func (s *State) WillChangeImage() bool {
-	return s.HasEffect(effect.ChangesImage) && !s.Task.Image.Recorded
+	return s.HasEffect(ChangesImage) && !s.Task.Image.Recorded
 }
 
 // MayRunOldImage reports whether a member may still run the old image. A member without a pod does not, because its replacement pod gets the new
@@ -44,10 +43,10 @@ func (s *State) HasMemberWithOldImage() bool {
 
 // IsHalfUpgraded reports whether the pod template and some member have different images because of an upgrade or its rollback.
 func (s *State) IsHalfUpgraded() bool {
-	return s.HasEffect(effect.ChangesImage) && s.Task.Image.Recorded && (s.HasEffect(effect.RevertsImage) || s.HasMemberWithOldImage())
+	return s.HasEffect(ChangesImage) && s.Task.Image.Recorded && (s.HasEffect(RevertsImage) || s.HasMemberWithOldImage())
 }
 
 // WouldRolloutDowngrade reports whether something has put the old image back into the pod template, although the upgrade is not being rolled back.
 func (s *State) WouldRolloutDowngrade() bool {
-	return s.HasEffect(effect.UpgradesImage) && s.Task.Image.Changed && s.Workload.Template.State == model.TemplateOld && s.HasOutdatedPod()
+	return s.HasEffect(UpgradesImage) && s.Task.Image.Changed && s.Workload.Template.State == model.TemplateOld && s.HasOutdatedPod()
 }

@@ -51,6 +51,3 @@ const DatabaseInUse = "database-in-use"
 func IsFinalComparison(s v1alpha1.TaskStep) bool {
 	return Name(s.Name) == CompareHashes && s.Object == ""
 }
-
-// BeforeFinalComparison tells a user that the cluster does not wait for the comparison, which can take minutes.
-const BeforeFinalComparison = "the members are done and serve clients. The task now verifies their data"

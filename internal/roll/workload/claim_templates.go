@@ -3,7 +3,6 @@ package workload
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
@@ -21,7 +20,7 @@ func Prepare(s *state.State) *decision.Decision {
 		return d
 	}
 	takeFromDruid := suspendDruid
-	if s.Storage.KeepTemplate && w.Right && !s.HasEffect(effect.ReplacesData) { // The StatefulSet does not change.
+	if s.Storage.KeepTemplate && w.Right && !s.HasEffect(state.ReplacesData) { // The StatefulSet does not change.
 		// etcd-druid then has nothing to undo, and only its webhook would deny the changes to the PVCs.
 		takeFromDruid = UnprotectDruid
 	}
@@ -30,7 +29,7 @@ func Prepare(s *state.State) *decision.Decision {
 	}
 	// A rejoining member gives up its old volume before the new one exists. Copies and expansions need no test, because the member keeps its
 	// volume if they fail.
-	if s.HasEffect(effect.ReplacesData) && !s.Task.Proved {
+	if s.HasEffect(state.ReplacesData) && !s.Task.Proved {
 		return testStorage(s)
 	}
 	return prepareSet(s)
@@ -98,7 +97,7 @@ func orphanSet(s *state.State) *decision.Decision {
 	switch {
 	case w.StrategyHeld && s.ExplainKeepingOnDelete() == "":
 		return RestoreStrategy(s) // The saved manifest must have the original strategy.
-	case w.Druid && !w.CapacitySet && w.SizePinned && !s.HasEffect(effect.ReplacesData):
+	case w.Druid && !w.CapacitySet && w.SizePinned && !s.HasEffect(state.ReplacesData):
 		// The Etcd would not keep the new size. A copy or an expansion can change the PVCs alone, but a rejoin depends on the templates.
 		return yieldTemplate("an admission webhook overwrites spec.storageCapacity of the Etcd")
 	case w.Druid && !w.CapacitySet:

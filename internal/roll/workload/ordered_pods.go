@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -24,7 +23,7 @@ func CreateBlockedPod(s *state.State, d *decision.Decision) *decision.Decision {
 	}
 	ordered := !w.Parallel && w.Set == view.SetPresent && w.Seen && w.Gone == ""
 	// A task that lets the StatefulSet create empty PVCs sets Parallel itself, so no pod stays blocked.
-	rejoinsByItself := s.HasEffect(effect.ReplacesData) && !s.HasEffect(effect.CreatesEmptyClaims)
+	rejoinsByItself := s.HasEffect(state.ReplacesData) && !s.HasEffect(state.CreatesEmptyClaims)
 	if !ordered || rejoinsByItself {
 		return d
 	}

@@ -2,7 +2,6 @@ package workload
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
@@ -15,10 +14,10 @@ import (
 // NeedsOnDelete reports whether the StatefulSet's controller could replace outdated pods while a member has no data. That controller only checks the
 // readiness of the pods that it has replaced itself.
 func NeedsOnDelete(s *state.State) bool {
-	if s.HasEffect(effect.CreatesEmptyClaims) && s.Workload.Owner.Name != "" {
+	if s.HasEffect(state.CreatesEmptyClaims) && s.Workload.Owner.Name != "" {
 		return false // The owner would revert OnDelete. The admission policy etcdmember-rollouts, which the task has confirmed, blocks rollouts instead.
 	}
-	return s.HasEffect(effect.ReplacesData) && s.Workload.Set == view.SetPresent && s.Workload.RollingUpdate
+	return s.HasEffect(state.ReplacesData) && s.Workload.Set == view.SetPresent && s.Workload.RollingUpdate
 }
 
 // SetOnDelete returns the step that stops the StatefulSet's controller from replacing pods until the last member is done.

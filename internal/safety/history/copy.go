@@ -75,7 +75,8 @@ func HasEntryForEachRevision(d *v1alpha1.RestoreData) bool { return d.Revision <
 // AreSeparate reports whether the facts about two copies contradict one history. The opposite result proves nothing.
 func AreSeparate(a, b Copy) bool {
 	haveForked, _ := CompareContents(a.RestoreData, b.RestoreData)
-	return haveForked || (a.Side != 0 && b.Side != 0 && a.Side != b.Side) || isSeparateFrom(a, b) || isSeparateFrom(b, a)
+	areSides := a.Side != 0 && b.Side != 0 && a.Side != b.Side
+	return haveForked || areSides || isSeparateFrom(a, b) || isSeparateFrom(b, a)
 }
 
 func isSeparateFrom(a, b Copy) bool {

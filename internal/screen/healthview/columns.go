@@ -6,7 +6,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -53,7 +53,7 @@ func IsFormerLeader(r health.Report, m health.MemberReport) bool {
 
 // IsLastKnown reports whether a fact about a member's process, such as its role, may date from before the member failed.
 func IsLastKnown(m health.MemberReport, fact model.Fact[string]) bool {
-	isWorking := m.Health == state.Healthy || m.Health == state.Syncing
+	isWorking := m.Health == tally.Healthy || m.Health == tally.Syncing
 	isRunning := m.Reason == v1alpha1.ReadyReasonAlarm || m.Reason == string(finding.NotProven)
 	return !isWorking && !isRunning && fact.Source != model.SourceLive
 }

@@ -6,7 +6,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -25,7 +25,7 @@ func TestExplainingColumnsStay(t *testing.T) {
 
 // TestFormerLeader has a frozen leader whose status is still fresh.
 func TestFormerLeader(t *testing.T) {
-	m := health.MemberReport{Name: "main-1", Health: state.Healthy, Role: "Leader"}
+	m := health.MemberReport{Name: "main-1", Health: tally.Healthy, Role: "Leader"}
 	if IsFormerLeader(health.Report{Leader: "main-1"}, m) || !IsFormerLeader(health.Report{Leader: "main-0"}, m) {
 		t.Error("a member is a former leader only if another member leads")
 	}

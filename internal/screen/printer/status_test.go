@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -15,7 +15,7 @@ import (
 func TestColumns(t *testing.T) {
 	now := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 	member := func(name, role string, fill ...func(*health.MemberReport)) health.MemberReport {
-		m := health.MemberReport{Name: name, Health: state.Healthy, Role: role}
+		m := health.MemberReport{Name: name, Health: tally.Healthy, Role: role}
 		for _, f := range fill {
 			f(&m)
 		}
@@ -25,7 +25,7 @@ func TestColumns(t *testing.T) {
 	noBackup := func(m *health.MemberReport) {
 		m.Backup = model.Known(time.Time{}, model.SourceSnapshotLease, now)
 	}
-	source := func(m *health.MemberReport) { m.SourceCluster, m.Health = true, state.NotJudged }
+	source := func(m *health.MemberReport) { m.SourceCluster, m.Health = true, tally.NotJudged }
 	all := []string{"MEMBER", "ROLE", "STATE", "HEALTH", "ID", "DB", "IN-USE", "QUOTA%", "REVISION", "LAG", "PEER-TLS", "VOLUME", "BACKUP", "SEEN", "AGE"}
 	for name, tc := range map[string]struct {
 		members []health.MemberReport

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/internal/task/repair"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -16,7 +16,7 @@ import (
 
 // isAwaitedBy reports whether a task is a restore that waits for the group's action.
 func (g group) isAwaitedBy(t v1alpha1.EtcdMemberTask) bool {
-	return g[0].Spec.Action.Archive != nil && repair.AwaitsArchives(&t)
+	return g[0].Spec.Action.Archive != nil && task.AwaitsArchives(&t)
 }
 
 // overtaken returns the result of an Archive action whose volume a restore has replaced since the request. is is false for any other action.

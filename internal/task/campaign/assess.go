@@ -12,7 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
@@ -127,7 +127,7 @@ func clusterID(r *health.Report) string {
 // hasHealthyMembers reports whether all desired members are healthy voters. Other findings are ignored, because the task may be the fix for them.
 func hasHealthyMembers(r *health.Report) bool {
 	return r.Verdict != verdict.Unhealthy && r.Verdict != verdict.Unknown &&
-		!slices.ContainsFunc(r.Members, func(m health.MemberReport) bool { return r.IsDesired(m.Pod) && m.Health != state.Healthy })
+		!slices.ContainsFunc(r.Members, func(m health.MemberReport) bool { return r.IsDesired(m.Pod) && m.Health != tally.Healthy })
 }
 
 // describe adds what a task changes: members, downtime and storage.

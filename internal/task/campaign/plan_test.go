@@ -13,7 +13,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
@@ -86,7 +86,7 @@ func TestAssess(t *testing.T) {
 		o := Observation{
 			Report: &health.Report{
 				Key: cluster.Key(), Wanted: model.Known(1, model.SourceWorkload, now),
-				Verdict: verdict.Degraded, Members: []health.MemberReport{{Member: m, Health: state.Healthy}},
+				Verdict: verdict.Degraded, Members: []health.MemberReport{{Member: m, Health: tally.Healthy}},
 			},
 			Plan: document.NewTaskPlan(task.New(cluster.Key(), nil, config, task.Options{}),
 				[]step.Step{{Name: step.RetainCopy, Member: "main-0"}, {Name: step.EvictPod, Member: "main-0"}}, decision.Decision{Kind: decision.KindDone}, now),
@@ -105,7 +105,7 @@ func TestAssess(t *testing.T) {
 		"None/Gone":                   func(o *Observation) { o.Report = nil },
 		"None/":                       func(o *Observation) { o.Plan.Steps = nil },
 		"Postpone/NotObserved":        func(o *Observation) { o.Report, o.Err = nil, errors.New("no answer") },
-		"Postpone/Unhealthy":          func(o *Observation) { o.Report.Members[0].Health = state.Unknown },
+		"Postpone/Unhealthy":          func(o *Observation) { o.Report.Members[0].Health = tally.Unknown },
 		"Postpone/OtherTask":          func(o *Observation) { o.Plan.End = document.PlanEnd{Kind: "Refuse", Reason: "OtherTask"} },
 		"Postpone/DruidBusy":          func(o *Observation) { o.Plan.End = document.PlanEnd{Kind: "Wait", Reason: "DruidBusy"} },
 		"Postpone/Replaced":           func(o *Observation) { o.Report.Members[0].ClusterID.Value = "b" },

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety/membership"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/memberchange"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -52,9 +52,9 @@ func (h *etcdActuator) removeMember(ctx context.Context, c *model.Cluster, leade
 // addLearner adds a member as a learner. It does nothing if the leader's member list fails a precondition, for example because an earlier
 // call has added the learner. The next pass observes that state.
 func (h *etcdActuator) addLearner(ctx context.Context, c *model.Cluster, leader, member string, peerURLs []string) error {
-	return membership.AddThroughAnyVoter(listServingFromLeader(c, leader, member), etcd.IsReconfigurationRefused, func(voter string) error {
+	return memberchange.AddThroughAnyVoter(listServingFromLeader(c, leader, member), etcd.IsReconfigurationRefused, func(voter string) error {
 		return h.onMember(ctx, c, voter, func(client *etcd.Client) error {
-			if obstacle, _ := membership.CheckAdd(c.Member(leader).Live.Value.List, member, peerURLs); obstacle != membership.NoObstacle {
+			if obstacle, _ := memberchange.CheckAdd(c.Member(leader).Live.Value.List, member, peerURLs); obstacle != memberchange.NoObstacle {
 				return nil
 			}
 			if _, err := client.AddLearner(ctx, peerURLs); !etcd.IsMemberExists(err) {
@@ -115,7 +115,7 @@ func (h *etcdActuator) promote(ctx context.Context, c *model.Cluster, leader, le
 
 // awaitCatchUp reports whether the learner has the ID, and has applied everything that is committed according to the leader's status.
 func (h *etcdActuator) awaitCatchUp(ctx context.Context, c *model.Cluster, learner string, id etcd.ID, leader *etcd.Status) (bool, error) {
-	p, now := membership.Promotion{Cluster: leader.ClusterID.String(), Committed: leader.RaftIndex}, &etcd.Status{}
+	p, now := memberchange.Promotion{Cluster: leader.ClusterID.String(), Committed: leader.RaftIndex}, &etcd.Status{}
 	err := h.onMember(ctx, c, learner, func(own *etcd.Client) error {
 		return wait.PollUntilContextTimeout(ctx, afterStep, catchUpWithin, true, func(context.Context) (done bool, err error) {
 			if now, err = own.Status(ctx); err == nil {

@@ -8,7 +8,7 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety/membership"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/memberchange"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -30,7 +30,7 @@ func TestUntilAccepted(t *testing.T) {
 		{map[string]error{"leader": timeout}, "leader", timeout}, // it may have added the learner
 	} {
 		var asked []string
-		err := membership.AddThroughAnyVoter(listServingFromLeader(c, "leader", "learner"), etcd.IsReconfigurationRefused, func(voter string) error {
+		err := memberchange.AddThroughAnyVoter(listServingFromLeader(c, "leader", "learner"), etcd.IsReconfigurationRefused, func(voter string) error {
 			asked = append(asked, voter)
 			return tc.answers[voter]
 		})

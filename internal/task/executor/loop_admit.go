@@ -10,7 +10,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/lock"
-	"github.com/etcdmember/kubectl-etcdmember/internal/task/repair"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -74,7 +73,7 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 // members. The results are those of admit.
 func (p *pass) takeLock(ctx context.Context, unarchived []string) (again time.Duration, ends bool, err error) {
 	t, mustWait := p.t, len(unarchived) > 0 && p.mayAwaitArchives()
-	if mustWait && repair.AwaitsArchives(t) { // No other task is left to end.
+	if mustWait && task.AwaitsArchives(t) { // No other task is left to end.
 		return pollInterval, true, p.awaitArchives(ctx, unarchived)
 	}
 	switch other, err := p.store.Lock(ctx, t); {

@@ -9,9 +9,9 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	memberaction "github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
-	"github.com/etcdmember/kubectl-etcdmember/internal/task/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -25,7 +25,7 @@ const archiveTimeout = 2 * time.Minute
 // listUnarchived returns the members whose Archive actions are unfinished. It returns nil unless the task is a restore.
 func (p *pass) listUnarchived(members []*v1alpha1.EtcdMember) (names []string) {
 	for _, m := range members {
-		if repair.Of(p.t).Type == safety.RepairByRestore && memberaction.AwaitsArchive(m) {
+		if task.RepairOf(p.t).Type == safety.RepairByRestore && memberaction.AwaitsArchive(m) {
 			names = append(names, m.Name)
 		}
 	}
@@ -36,7 +36,7 @@ func (p *pass) listUnarchived(members []*v1alpha1.EtcdMember) (names []string) {
 func (p *pass) mayAwaitArchives() bool {
 	c := meta.FindStatusCondition(p.t.Status.Conditions, v1alpha1.ConditionArchived)
 	hasTime := c == nil || (c.Status == metav1.ConditionFalse && p.now().Sub(c.LastTransitionTime.Time) < archiveTimeout)
-	return repair.Of(p.t).Type == safety.RepairByRestore && hasTime
+	return task.RepairOf(p.t).Type == safety.RepairByRestore && hasTime
 }
 
 // awaitArchives makes a restore wait for the Archive actions of members.

@@ -16,7 +16,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/budgets"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/canary"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/druid"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/facts"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/gather"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/measure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/memberpods"
@@ -92,7 +92,7 @@ type clusterRestorer struct {
 
 func (h *clusterActuator) observe(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*model.Cluster, *model.Workload, error) {
 	c, w, err := h.observeOnce(ctx, t)
-	if errors.Is(err, facts.ErrSetReplaced) {
+	if errors.Is(err, gather.ErrSetReplaced) {
 		// The task's own deletion of the StatefulSet often completes between two reads. That is no error to show to the user.
 		return h.observeOnce(ctx, t)
 	}
@@ -111,7 +111,7 @@ func (h *clusterActuator) observeOnce(ctx context.Context, t *v1alpha1.EtcdMembe
 		return nil, nil, err
 	}
 	// Read the objects before querying the members. A member that responds afterwards had not been removed when the objects were read.
-	w, err := facts.New(h.api).Read(ctx, c, t)
+	w, err := gather.New(h.api).Read(ctx, c, t)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -9,10 +9,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/builder"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
-	"github.com/etcdmember/kubectl-etcdmember/internal/task/repair"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -28,9 +28,9 @@ func (p *pass) handleLockHolder(ctx context.Context, name string) (time.Duration
 		t.Status.OtherTask = name
 		return p.end(ctx, v1alpha1.TaskRejected, v1alpha1.TaskReasonOtherTask, message)
 	}
-	r := repair.Of(t)
-	isRepair := r.Type != "" && !repair.AttendanceOf(t).IsAbandoned(p.now()) // An abandoned restore would repair nothing.
-	if !isRepair && !repair.IsArchiveAction(t) {
+	r := task.RepairOf(t)
+	isRepair := r.Type != "" && !task.AttendanceOf(t).IsAbandoned(p.now()) // An abandoned restore would repair nothing.
+	if !isRepair && !task.IsArchiveAction(t) {
 		return reject(refusal)
 	}
 	holder, err := p.store.Task(ctx, t.Namespace, name)
@@ -41,7 +41,7 @@ func (p *pass) handleLockHolder(ctx context.Context, name string) (time.Duration
 		return pollInterval, nil // The restore is about to release the lock for this action.
 	case !isRepair:
 		return reject(refusal)
-	case repair.IsArchiveAction(holder) && p.mayAwaitArchives():
+	case task.IsArchiveAction(holder) && p.mayAwaitArchives():
 		return pollInterval, p.awaitArchives(ctx, holder.MemberNames())
 	}
 	if !hasGivenUp(holder) {
@@ -53,11 +53,11 @@ func (p *pass) handleLockHolder(ctx context.Context, name string) (time.Duration
 		if holder, err = p.store.Task(ctx, t.Namespace, name); err != nil || holder == nil || holder.Status.Phase.Finished() || hasGivenUp(holder) {
 			return pollInterval, err
 		}
-		other, attendance := repair.Summarize(holder, p.now()), repair.AttendanceOf(holder)
+		other, attendance := task.Summarize(holder, p.now()), task.AttendanceOf(holder)
 		// A task that has begun to wait for a sign of the other command must not take over just before that command confirms its restore.
 		awaitsSign := t.Status.Reason == v1alpha1.TaskReasonOtherTask && attendance.At != "" && !other.Abandoned
 		switch {
-		case repair.IsArchiveAction(holder) && r.EndsArchive(c):
+		case task.IsArchiveAction(holder) && r.EndsArchive(c):
 			p.endWaitForArchives(holder.MemberNames())
 		case r.Ends(other, c) && !awaitsSign:
 		case attendance.IsSilentSince(t.CreationTimestamp.Time):

@@ -7,7 +7,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/mover"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/volumecopy"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/copying"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -58,7 +58,7 @@ func podBeingMoved(t *v1alpha1.EtcdMemberTask) string {
 
 // steerCopiers applies the orders for the copiers. After an error, the next pass tries again, because a member may be waiting for this pass.
 func (e *rollEngine) steerCopiers(ctx context.Context) {
-	for _, o := range volumecopy.Steer(procedure.NewState(&e.view), e.observers.areWritesSlow(e.t)) {
+	for _, o := range copying.Steer(procedure.NewState(&e.view), e.observers.areWritesSlow(e.t)) {
 		if err := e.copier.SteerCopier(ctx, e.t, podOf(e.c, o.Member), o.Copier, o.Turn); err != nil {
 			e.event(e.t, true, v1alpha1.TaskReasonCopying, err.Error())
 			return

@@ -19,7 +19,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
-	"github.com/etcdmember/kubectl-etcdmember/internal/task/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -174,7 +173,7 @@ func assumeClasses(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTa
 func withoutEndingTasks(c *model.Cluster, t *v1alpha1.EtcdMemberTask) (_ *model.Cluster, notes []string) {
 	without := *c
 	without.MemberTasks = slices.DeleteFunc(slices.Clone(c.MemberTasks), func(other model.MemberTask) bool {
-		ends := other.Reason != v1alpha1.TaskReasonQueued && repair.Of(t).Ends(other, c)
+		ends := other.Reason != v1alpha1.TaskReasonQueued && task.RepairOf(t).Ends(other, c)
 		if ends {
 			notes = append(notes, fmt.Sprintf("EtcdMemberTask %s (%s) is waiting. That task cleans up and ends before this task starts, and does not resume", other.Name, other.Type))
 		}

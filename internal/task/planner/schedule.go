@@ -11,8 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/cronspec"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -45,7 +45,7 @@ func ParseDefragPolicy(text string) (DefragPolicy, error) {
 
 // NextRun returns the first time of a cron schedule after the given one. The schedule is in UTC.
 func NextRun(schedule string, after time.Time) (time.Time, error) {
-	next, _, err := cronspec.Next(schedule, "", after)
+	next, _, err := estimate.NextRun(schedule, "", after)
 	if err == nil && strings.Contains(schedule, "@every") {
 		return time.Time{}, fmt.Errorf("%q does not specify a time of day. Use a cron schedule such as '0 3 * * *'", schedule)
 	}

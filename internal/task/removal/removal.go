@@ -19,7 +19,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety/membership"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/memberchange"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -163,14 +163,14 @@ func (f Facts) checkPreconditions(name, id string) decision.Decision {
 	}
 	observed := f.Cluster.Member(m.Name)
 	rejectsUs := observed != nil && observed.Live.Value.Refused
-	err := membership.Removal{Runs: m.Answers || rejectsUs, QuorumWithout: membership.QuorumWithout(healthy, v.Membership.Voters)}.Check()
+	err := memberchange.Removal{Runs: m.Answers || rejectsUs, QuorumWithout: memberchange.QuorumWithout(healthy, v.Membership.Voters)}.Check()
 	// If two members are down, some versions of etcd can replace neither member until one is removed.
 	canBeReplaced := (&state.State{View: v}).FindVoterBlockingAdd(&m) == nil
 	switch key := f.Cluster.Key; {
 	case m.Wanted && f.Cluster.Unmanaged == "" && canBeReplaced:
 		return refuse(safety.RuleRespectOwner, v1alpha1.TaskReasonNotSupported, "%s still requests a pod for %s, and that pod could never join again after the removal. Use '%s' instead",
 			key.Argument(), m.Name, advice.Plugin("replace", key.Argument(), m.Name).In(key.Namespace))
-	case errors.Is(err, membership.ErrRuns):
+	case errors.Is(err, memberchange.ErrRuns):
 		return refuse(safety.RuleKeepQuorum, v1alpha1.TaskReasonMemberRuns, "%s responds, and this command removes only dead members. "+
 			"To remove this member, first stop the member while all other members are healthy", name)
 	case err != nil:
@@ -195,7 +195,7 @@ func (f Facts) checkPreconditions(name, id string) decision.Decision {
 // healthyWithout counts the other voters that have just answered a linearizable read.
 func (f Facts) healthyWithout(id string) (n int) {
 	for _, m := range f.View.Members {
-		voter := membership.Member{Unknown: m.Unknown, Answers: m.Answers, Votes: m.Votes, Serves: m.Serves, ListedAsVoter: m.Listed == view.Voter}
+		voter := memberchange.Member{Unknown: m.Unknown, Answers: m.Answers, Votes: m.Votes, Serves: m.Serves, ListedAsVoter: m.Listed == view.Voter}
 		if m.ID != id && voter.HealthyVoter() {
 			n++
 		}

@@ -8,14 +8,14 @@ package members
 import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/controller/members"
+	"github.com/etcdmember/kubectl-etcdmember/internal/controller/core"
 )
 
 // Options configure the reconcilers. The zero value has the defaults.
-type Options = members.Options
+type Options = core.MembersOnlyOptions
 
 // Setup registers the reconcilers with a manager, and adds their kinds to the manager's scheme. While the CustomResourceDefinition of
 // EtcdMember or the role is missing, the manager runs without the reconcilers, and logs the cause.
 //
 // Call either this function or controller.Setup for a manager, not both.
-func Setup(mgr manager.Manager, o Options) error { return members.Setup(mgr, o) }
+func Setup(mgr manager.Manager, o Options) error { return core.SetupMembersOnly(mgr, o) }

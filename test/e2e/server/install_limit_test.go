@@ -17,7 +17,7 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/controller"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/limit"
+	"github.com/etcdmember/kubectl-etcdmember/internal/install/installscope"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
@@ -80,7 +80,7 @@ func TestLimitedInstallation(t *testing.T) {
 		s.run(t, "get secret pull -n a -o jsonpath={.metadata.ownerReferences[*].name}").Want(t, 0, "etcdmember-controller-volumes", "")
 		s.installer(t, "--diff").Contains(t, 0)
 		s.installer(t, "--controller-args=--namespaces=c").Contains(t, 2, "--controller-args must not set --namespaces")
-		s.run(t, "annotate clusterrole", limit.Binding, limit.Annotation+"-").Contains(t, 0)
+		s.run(t, "annotate clusterrole", installscope.Binding, installscope.Annotation+"-").Contains(t, 0)
 		s.installer(t).Contains(t, 3, "is missing or cannot be read")
 		s.installer(t, "--namespaces=a,b,later").Contains(t, 0)
 	})
@@ -96,7 +96,7 @@ func TestLimitedInstallation(t *testing.T) {
 	e2e.Step(t, "uninstall leaves nothing", func(t *testing.T) {
 		s.installer(t, "--namespaces=a,b,later", "--read-secrets").Contains(t, 0)
 		s.runController(t)
-		s.plugin(t, "uninstall", "--abort-tasks", "--yes").Contains(t, 0, limit.Binding+" in namespace later")
+		s.plugin(t, "uninstall", "--abort-tasks", "--yes").Contains(t, 0, installscope.Binding+" in namespace later")
 	})
 	s.plugin(t, "uninstall", "--all", "--yes").Contains(t, 0)
 	s.wantObjects(t, "")
@@ -158,8 +158,8 @@ func (s limitedServer) startTask(t *testing.T, namespace string) {
 	t.Helper()
 	name := s.ask(t, namespace)
 	e2e.WaitFor(t, e2e.Settled, "the task and the RoleBinding have finalizers", func(context.Context) error {
-		binding := s.get(t, namespace, rbacv1.SchemeGroupVersion.WithResource("rolebindings"), limit.Binding)
-		if len(s.get(t, namespace, taskResource, name).GetFinalizers()) == 0 || !slices.Contains(binding.GetFinalizers(), limit.Finalizer) {
+		binding := s.get(t, namespace, rbacv1.SchemeGroupVersion.WithResource("rolebindings"), installscope.Binding)
+		if len(s.get(t, namespace, taskResource, name).GetFinalizers()) == 0 || !slices.Contains(binding.GetFinalizers(), installscope.Finalizer) {
 			return e2e.ErrNotYet
 		}
 		return nil
@@ -183,7 +183,7 @@ func (s limitedServer) testPermissions(t *testing.T) {
 		"patch pv of-other -p " + retain:   "only volumes whose spec.claimRef is in the namespaces a,b,later",
 		"patch pv of-other -p " + rebind:   "only volumes whose spec.claimRef",
 		"patch pv unclaimed -p " + `{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}`: "only volumes whose spec.claimRef",
-		"patch rolebinding -n a " + limit.Binding + ` -p {"subjects":[]}`:                "permits changing only the finalizer",
+		"patch rolebinding -n a " + installscope.Binding + ` -p {"subjects":[]}`:         "permits changing only the finalizer",
 	} {
 		if !strings.HasPrefix(command, "get") {
 			command += " --dry-run=server"
@@ -238,7 +238,7 @@ func (s limitedServer) testLifetimes(t *testing.T) {
 		s.startTask(t, namespace)
 		s.plugin(t, "rollout", "abort", "main", "-n", namespace).Contains(t, 0)
 		await(t, 0, "[]", func() e2e.Result {
-			return s.run(t, "get rolebinding -o jsonpath=[{.metadata.finalizers[*]}] -n", namespace, limit.Binding)
+			return s.run(t, "get rolebinding -o jsonpath=[{.metadata.finalizers[*]}] -n", namespace, installscope.Binding)
 		})
 	}
 }
@@ -266,7 +266,7 @@ func (s limitedServer) testSchedules(t *testing.T) {
 		t.Fatalf("want a refusal with one command: %+v", refusal)
 	}
 	s.run(t, commands[0][1]).Contains(t, 0)
-	s.installer(t, "--namespaces=a,b,other", "--force-conflicts").Contains(t, 0, limit.Binding+" created", limit.Binding+" deleted")
+	s.installer(t, "--namespaces=a,b,other", "--force-conflicts").Contains(t, 0, installscope.Binding+" created", installscope.Binding+" deleted")
 	await(t, 1, "requires the verb defragment", schedule("other", "--dry-run=server"))
 	await(t, 0, "", func() e2e.Result { return s.plugin(t, "roll-pods", "main", "-n", "other", "--dry-run=server") })
 }

@@ -11,8 +11,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/bootstrap"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
@@ -39,15 +37,11 @@ func testSetMadeAgain(t *testing.T, w *workloads) {
 	e2e.WantError(t, w.clients.Sets.CreateSet(ctx, w.cluster, w.task), "the stored manifest of the StatefulSet is missing")
 	w.wantNames(t, w.namespace, e2e.ConfigMaps)
 
-	sets := statefulset.New(e2e.MustGet[*kubeclient.Clients](t)(kubeclient.New(w.Config)))
-	e2e.NoError(t, sets.DryRunSet(ctx, w.cluster, w.task))
-	w.wantNames(t, w.namespace, e2e.StatefulSets, "main")
 	// What could not be made again is not deleted.
 	bad := w.task.DeepCopy()
 	bad.Spec.Config.RollVolumes.StorageClassName = "no class has_such_a_name"
-	e2e.WantError(t, sets.DryRunSet(ctx, w.cluster, bad), "be created as the task requests", "has_such_a_name")
 	_, err = w.clients.Sets.KeepManifest(ctx, w.cluster, bad, uid)
-	e2e.WantError(t, err, "be created as the task requests")
+	e2e.WantError(t, err, "be created as the task requests", "has_such_a_name")
 	w.wantNames(t, w.namespace, e2e.ConfigMaps)
 
 	var kept *v1alpha1.TaskWorkload

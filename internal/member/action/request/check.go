@@ -5,7 +5,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
@@ -87,7 +87,7 @@ func CheckReplaceable(t Target, overwrite bool) error {
 
 // CheckHold refuses to hold members unless the cluster's other members certainly form a quorum, or the cluster has no quorum to lose.
 func CheckHold(t Target, r health.Report) error {
-	if r.Verdict == verdict.Hibernated || r.Hibernation != nil || r.Quorum.State == state.QuorumIsLost {
+	if r.Verdict == verdict.Hibernated || r.Hibernation != nil || r.Quorum.State == tally.QuorumIsLost {
 		return nil
 	}
 	stopped := Names(t.Members)
@@ -98,7 +98,7 @@ func CheckHold(t Target, r health.Report) error {
 	}
 	remaining := 0
 	for _, m := range r.Members {
-		if m.Health == state.Healthy && !slices.Contains(stopped, m.Name) {
+		if m.Health == tally.Healthy && !slices.Contains(stopped, m.Name) {
 			remaining++
 		}
 	}

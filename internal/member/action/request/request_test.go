@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -93,12 +93,12 @@ func TestCheckHold(t *testing.T) {
 		"another Hold has no answer yet":            {func(t *Target, _ *health.Report) { t.Others[0] = withAction("main-1", v1alpha1.MemberActionHold, "") }, true},
 		"a task is unfinished":                      {func(_ *Target, r *health.Report) { r.MemberTasks = []model.MemberTask{{Name: "roll"}} }, true},
 		"nothing is known":                          {func(_ *Target, r *health.Report) { *r = health.Report{} }, true},
-		"the quorum is already lost":                {func(_ *Target, r *health.Report) { r.Members, r.Quorum.State = nil, state.QuorumIsLost }, false},
+		"the quorum is already lost":                {func(_ *Target, r *health.Report) { r.Members, r.Quorum.State = nil, tally.QuorumIsLost }, false},
 	} {
 		target := Target{Members: []*v1alpha1.EtcdMember{newMember("main-0")}, Others: []*v1alpha1.EtcdMember{newMember("main-1"), newMember("main-2")}}
-		report := health.Report{Quorum: state.Quorum{Voters: 3, Needed: 2}}
+		report := health.Report{Quorum: tally.Quorum{Voters: 3, Needed: 2}}
 		for i := range 3 {
-			report.Members = append(report.Members, health.MemberReport{Name: fmt.Sprint("main-", i), Health: state.Healthy})
+			report.Members = append(report.Members, health.MemberReport{Name: fmt.Sprint("main-", i), Health: tally.Healthy})
 		}
 		c.change(&target, &report)
 		if err := CheckHold(target, report); failure.IsRefused(err) != c.isRefused {

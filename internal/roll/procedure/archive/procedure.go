@@ -7,7 +7,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
@@ -21,8 +20,8 @@ import (
 type Procedure struct{ state.Defaults }
 
 // Effects declares that no member is changed.
-func (Procedure) Effects() effect.Set {
-	return effect.None
+func (Procedure) Effects() state.Effects {
+	return state.None
 }
 
 // NeedsChange is always false.

@@ -11,7 +11,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -25,8 +24,8 @@ import (
 type Procedure struct{ state.Defaults }
 
 // Effects declares that members are blocked while they defragment. Their pods keep running.
-func (Procedure) Effects() effect.Set {
-	return effect.InterruptsMembers | effect.Defragments
+func (Procedure) Effects() state.Effects {
+	return state.InterruptsMembers | state.Defragments
 }
 
 // NeedsChange reports whether the member's database is worth defragmenting, or has an unknown size.

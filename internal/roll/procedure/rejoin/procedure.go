@@ -14,14 +14,13 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/storage"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/volumes"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/workload"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -29,8 +28,8 @@ import (
 type Procedure struct{ state.Defaults }
 
 // Effects declares that members are stopped and give up their data.
-func (Procedure) Effects() effect.Set {
-	return effect.InterruptsMembers | effect.RestartsPods | effect.ReplacesData
+func (Procedure) Effects() state.Effects {
+	return state.InterruptsMembers | state.RestartsPods | state.ReplacesData
 }
 
 // NeedsChange reports whether a PVC differs from the request or is being deleted, or the user has asked to renew all volumes.
@@ -47,7 +46,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 	// The volume is retained even if someone else is deleting its PVC (rule 4).
 	for _, c := range append(slices.Clone(terminating), intact...) {
 		if c.Volume != "" && !c.Retained {
-			return volumes.Retain(m, c)
+			return storage.Retain(m, c)
 		}
 	}
 	runsOnOldVolumes := len(intact) > 0 || (len(terminating) > 0 && m.Pod.Exists && !m.Pod.Terminating)
@@ -67,18 +66,18 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 		return precondition.ForceDeleteIfFenced(s, m)
 	case len(terminating) > 0 && m.Pod.Exists && !m.Pod.Terminating:
 		// A PVC stays as long as a pod uses it. That is the old pod, or a replacement pod that was created too early.
-		return restart.RemovePod(s, m)
+		return workload.RemovePod(s, m)
 	case len(terminating) > 0:
 		return decision.AwaitMember(m, v1alpha1.TaskReasonClaimTerminating, "PVC %s of %s is terminating", terminating[0].Name, m.Name)
-	case podLacksClaim && m.Pod.Pending && m.Pod.Age > restart.StuckAfter:
+	case podLacksClaim && m.Pod.Pending && m.Pod.Age > workload.StuckAfter:
 		// The pod was created while the old PVC still existed. The StatefulSet's controller creates the missing PVC together with the next pod
 		// (kubernetes#89910).
 		return decision.Act(step.Step{Name: step.DeletePod, Member: m.Name, UID: m.Pod.UID},
 			"delete the pod of %s, which is waiting for a PVC that is not being created", m.Name)
 	case podLacksClaim && !m.Pod.Pending && m.Pod.UID == m.Record.OldPod:
-		return restart.RemovePod(s, m) // The pod runs on a volume whose PVC is gone.
+		return workload.RemovePod(s, m) // The pod runs on a volume whose PVC is gone.
 	case !m.Pod.Exists:
-		return restart.AwaitPod(s, m)
+		return workload.AwaitPod(s, m)
 	case m.Pod.Terminating:
 		return decision.AwaitTermination(m)
 	case absent > 0:
@@ -91,7 +90,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 				c.Name, m.Name, advice.Prefixed(": ", m.Pod.Message), advice.Kubectl("describe pvc", c.Name).In(s.Key.Namespace))
 		}
 	}
-	return restart.FinishMember(s, m)
+	return workload.FinishMember(s, m)
 }
 
 // IsPastPointOfNoReturn reports whether an old PVC is being deleted or is gone. PVCs that cannot be read count as gone.

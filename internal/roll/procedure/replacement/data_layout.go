@@ -8,12 +8,11 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/storage"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -34,7 +33,7 @@ const ownVolumeTimeout = time.Minute
 // files. It reads the member's own volumes, or else the volumes of two peers. It returns nil if the next phase may run.
 func locateData(s *state.State, m *view.Member) *decision.Decision {
 	// A keeper starts the member on empty volumes, so the task writes no files and needs no directories.
-	if !s.HasEffect(effect.JoinsMember) || m.Join.Located {
+	if !s.HasEffect(state.JoinsMember) || m.Join.Located {
 		return nil
 	}
 	// A path can contain the member's name. Comparing two peers shows which parts of a path differ between members. If the member list has only one
@@ -69,7 +68,7 @@ func locateData(s *state.State, m *view.Member) *decision.Decision {
 	}
 	for _, o := range peers {
 		switch l := o.Locator; {
-		case !l.Ended && s.Now.Sub(m.Record.LastStepAt) < volumes.HelperTimeout:
+		case !l.Ended && s.Now.Sub(m.Record.LastStepAt) < storage.HelperTimeout:
 			return awaitLocator(o)
 		case !l.Found:
 			return decision.AbandonReplacement(m, fmt.Sprintf("the member's directories could not be read from its own volumes or from the volumes of %s: %s", o.Name, l.Message))
@@ -161,7 +160,7 @@ func canMountVolumes(m *view.Member) bool {
 func startLocator(m, on *view.Member) *decision.Decision {
 	start := decision.Act(step.Step{Name: step.LocateData, Member: m.Name, Argument: on.Name},
 		"look up etcd's directories on the volumes of %s, and test the permission to change the member list", on.Name)
-	return volumes.StartHelper(m, start, volumes.LossOfLocator(on), decision.AbandonReplacement)
+	return storage.StartHelper(m, start, storage.LossOfLocator(on), decision.AbandonReplacement)
 }
 
 func recordLayout(s *state.State, m, from *view.Member) *decision.Decision {

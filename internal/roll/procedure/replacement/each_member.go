@@ -2,7 +2,6 @@ package replacement
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/rejoin"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -18,8 +17,8 @@ func OfEachMember(s *state.State) state.Procedure {
 type eachMember struct{ whileHeld }
 
 // Effects declares that healthy members are stopped.
-func (p eachMember) Effects() effect.Set {
-	return p.whileHeld.Effects()&^effect.RepairsMember | effect.InterruptsMembers
+func (p eachMember) Effects() state.Effects {
+	return p.whileHeld.Effects()&^state.RepairsMember | state.InterruptsMembers
 }
 
 // NeedsChange reports whether the member's volumes differ from the request.

@@ -6,19 +6,17 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/rejoin"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/storage"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/workload"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety/membership"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/memberchange"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -37,11 +35,11 @@ type whileHeld struct {
 
 var _ state.Holder = whileHeld{}
 
-func (p whileHeld) Effects() effect.Set {
+func (p whileHeld) Effects() state.Effects {
 	if p.hasKeeper {
-		return effect.RepairsMember | effect.RestartsPods | effect.ReplacesData | effect.CreatesEmptyClaims
+		return state.RepairsMember | state.RestartsPods | state.ReplacesData | state.CreatesEmptyClaims
 	}
-	return effect.RepairsMember | effect.RestartsPods | effect.ReplacesData | effect.CreatesEmptyClaims | effect.JoinsMember
+	return state.RepairsMember | state.RestartsPods | state.ReplacesData | state.CreatesEmptyClaims | state.JoinsMember
 }
 
 // Advance returns the member's next step. Each phase returns nil once it is complete. All phases are checked again for every decision, because someone
@@ -74,7 +72,7 @@ func testNewVolumes(s *state.State, m *view.Member) *decision.Decision {
 	c, unbound := &m.Copy, isTemporaryClaimMissing(m)
 	missing := slices.ContainsFunc(c.Claims, func(c model.CopiedClaim) bool { return c.StandIn.UID == "" })
 	// A task that has changed the member list has passed the test earlier. The helper pod's result then concerns the learner's ID instead.
-	tested := (s.HasEffect(effect.JoinsMember) && m.Join.Committed) || c.Copier.Completed != ""
+	tested := (s.HasEffect(state.JoinsMember) && m.Join.Committed) || c.Copier.Completed != ""
 	needsPod := c.Copier.UID == "" || c.Copier.Stale || c.Copier.NeedsLayout
 	switch {
 	case isSwitchUnderway(m), !unbound && tested:
@@ -84,7 +82,7 @@ func testNewVolumes(s *state.State, m *view.Member) *decision.Decision {
 		// With immediate binding, the temporary PVCs are created only when the pod has shown which node fits.
 	case missing || needsPod || (c.Copier.Completed != "" && unbound):
 		start := decision.Act(step.Step{Name: step.PrepareVolumes, Member: m.Name}, "create new volumes for %s where its pod can run, and test them", m.Name)
-		return volumes.StartHelper(m, start, volumes.LossOfCopier(m), decision.AbandonReplacement)
+		return storage.StartHelper(m, start, storage.LossOfCopier(m), decision.AbandonReplacement)
 	}
 	return awaitPreparation(m)
 }
@@ -104,7 +102,7 @@ func retainVolumes(_ *state.State, m *view.Member) *decision.Decision {
 		return decision.Act(step.Step{Name: step.RetainCopy, Member: m.Name}, "set the new volumes of %s to Retain until they are bound to the member's PVCs", m.Name)
 	}
 	if c := view.FindFirst(m.Claims, func(c *view.Claim) bool { return c.Volume != "" && !c.Retained }); c != nil {
-		return volumes.Retain(m, *c)
+		return storage.Retain(m, *c)
 	}
 	return nil
 }
@@ -136,22 +134,22 @@ func stopAndHold(s *state.State, m *view.Member) *decision.Decision {
 		return cmp.Or(precondition.BeforeEviction.Check(s, m), decision.Act(step.Step{Name: step.HoldMember, Member: m.Name, UID: c.Pod.UID},
 			"make sure that %s stays down after its pod has stopped", m.Name))
 	}
-	return restart.RemovePod(s, m)
+	return workload.RemovePod(s, m)
 }
 
 // needsEvictionGuard reports whether a PodDisruptionBudget would count a learner, and so let a drain evict one of the voters (rule 5).
 func needsEvictionGuard(s *state.State) bool {
-	return s.HasEffect(effect.JoinsMember) && (!s.Workload.ReadinessProbe || s.Workload.LearnersReady)
+	return s.HasEffect(state.JoinsMember) && (!s.Workload.ReadinessProbe || s.Workload.LearnersReady)
 }
 
 // becomeLearner returns the next step until the member's entry is a learner that has never run. An earlier learner does not count even if it has no
 // name, because the leader may remember log entries that this learner has acknowledged. With a keeper, only the preconditions are checked.
 func becomeLearner(s *state.State, m *view.Member) *decision.Decision {
 	switch {
-	case !s.HasEffect(effect.JoinsMember) && m.Join.Committed:
+	case !s.HasEffect(state.JoinsMember) && m.Join.Committed:
 		// The switch of the volumes is recorded, so a failed precondition would only keep the member down.
 		return nil
-	case !s.HasEffect(effect.JoinsMember):
+	case !s.HasEffect(state.JoinsMember):
 		return precondition.BeforeEmptyVolumes.Check(s, m)
 	case m.Listed == view.UnstartedLearner && m.Join.Added:
 		return nil
@@ -170,12 +168,12 @@ func becomeLearner(s *state.State, m *view.Member) *decision.Decision {
 // because a pod can only mount a volume that has a PVC. A keeper does not need this phase.
 func writeLearnerID(s *state.State, m *view.Member) *decision.Decision {
 	switch c := &m.Copy.Copier; {
-	case !s.HasEffect(effect.JoinsMember), c.Completed == m.ID, isSwitchUnderway(m) && !member.IsOnNewVolumes(m):
+	case !s.HasEffect(state.JoinsMember), c.Completed == m.ID, isSwitchUnderway(m) && !member.IsOnNewVolumes(m):
 		return nil
 	case c.UID == "" || c.Stale || c.Requested != m.ID:
 		start := decision.Act(step.Step{Name: step.PrepareVolumes, Member: m.Name, UID: m.ID},
 			"write the learner's ID to the new volumes of %s, so that the member joins with its own flags", m.Name)
-		return volumes.StartHelper(m, start, volumes.LossOfCopier(m), decision.AbandonReplacement)
+		return storage.StartHelper(m, start, storage.LossOfCopier(m), decision.AbandonReplacement)
 	}
 	return awaitPreparation(m)
 }
@@ -208,14 +206,14 @@ func AwaitVoter(s *state.State, m *view.Member) *decision.Decision {
 	case awaitsLearner && (m.Listed == view.NotListed || m.ID != m.Join.Learner):
 		return refuseLearnerRemoved(s, m)
 	case !m.Pod.Exists:
-		return restart.AwaitPod(s, m)
+		return workload.AwaitPod(s, m)
 	case m.Pod.Terminating:
 		return decision.AwaitTermination(m)
 	case isPromotable(s, m):
 		return cmp.Or(precondition.BeforeHarmlessChange.Check(s, m), decision.Act(step.Step{Name: step.PromoteLearner, Member: m.Name, UID: m.ID},
 			"promote %s when it has caught up with the leader", m.Name))
 	}
-	return restart.FinishMember(s, m)
+	return workload.FinishMember(s, m)
 }
 
 // isPromotable reports whether the task may ask the leader to promote the member.
@@ -223,8 +221,8 @@ func isPromotable(s *state.State, m *view.Member) bool {
 	// A start script may keep etcd on loopback until a request succeeds that only voters accept. The leader alone then checks that the learner has
 	// caught up. That check is weaker than ours, so the other voters must be a quorum even with one more voter in the list (rule 1).
 	mayBeOnLoopback := m.ProvisionalFor > 0 && m.Pod.Class == view.PodAlive && !m.Unknown
-	isExpendable := membership.QuorumWithout(s.CountHealthyVoters(), s.Membership.Voters+1)
-	isOurLearner := s.HasEffect(effect.JoinsMember) && m.Listed == view.Learner
+	isExpendable := memberchange.QuorumWithout(s.CountHealthyVoters(), s.Membership.Voters+1)
+	isOurLearner := s.HasEffect(state.JoinsMember) && m.Listed == view.Learner
 	return isOurLearner && (m.Answers || (mayBeOnLoopback && isExpendable))
 }
 

@@ -22,7 +22,6 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/rejoin"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -45,8 +44,8 @@ func Choose(s *state.State) state.Procedure {
 // fromTemplates replaces a member whose new PVCs are created by the StatefulSet.
 type fromTemplates struct{ rejoin.Procedure }
 
-func (fromTemplates) Effects() effect.Set {
-	return effect.RepairsMember | effect.RestartsPods | effect.ReplacesData
+func (fromTemplates) Effects() state.Effects {
+	return state.RepairsMember | state.RestartsPods | state.ReplacesData
 }
 
 func (fromTemplates) NeedsChange(_ *state.State, _ *view.Member) bool { return true }

@@ -9,8 +9,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/storage"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -31,7 +31,7 @@ func (whileHeld) Settle(s *state.State, m *view.Member) *decision.Decision {
 	case len(c.Claims) == 0:
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonClaimsNotRead, "the state of the new volumes of %s could not be read", m.Name)
 	case r.Released || mayHaveStarted:
-		return cmp.Or(startOnNewVolumes(m), volumes.ResetReclaimPolicy(m), DiscardHelpers(m, c.Copier.UID != ""))
+		return cmp.Or(startOnNewVolumes(m), storage.ResetReclaimPolicy(m), DiscardHelpers(m, c.Copier.UID != ""))
 	case m.Join.Committed && shouldGiveUp(s, m):
 		return leaveHeld(s, m)
 	case m.Join.Committed:
@@ -46,11 +46,11 @@ func (whileHeld) Settle(s *state.State, m *view.Member) *decision.Decision {
 func releaseOrAbandon(s *state.State, m *view.Member) *decision.Decision {
 	switch c, r := &m.Copy, &m.Record; {
 	case member.IsHeldAndStopped(m) && s.IsNeededForQuorum(m) && s.Now.Sub(r.LastStepAt) > quorumTimeout:
-		return volumes.ReleaseOntoOld(m) // The member is still listed, and may restore the quorum.
+		return storage.ReleaseOntoOld(m) // The member is still listed, and may restore the quorum.
 	case s.Task.Desired != v1alpha1.DesiredRun || r.Failure != "":
 		// A paused, aborted or failed task must not keep a member down that can still run on its old volumes.
 		if c.Pod.Held || c.Guarded {
-			return volumes.ReleaseOntoOld(m)
+			return storage.ReleaseOntoOld(m)
 		}
 	default:
 		if why := explainFailure(s, m); why != "" {
@@ -67,7 +67,7 @@ func cleanUpUnreplaced(s *state.State, m *view.Member) *decision.Decision {
 		// A running or paused task keeps the new volumes, so that the task can continue.
 		return nil
 	}
-	if d := cmp.Or(DiscardHelpers(m, true), volumes.ResetReclaimPolicy(m)); d != nil || r.Failure == "" {
+	if d := cmp.Or(DiscardHelpers(m, true), storage.ResetReclaimPolicy(m)); d != nil || r.Failure == "" {
 		return d
 	}
 	return decision.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonJoinNotPrepared,
@@ -78,10 +78,10 @@ func cleanUpUnreplaced(s *state.State, m *view.Member) *decision.Decision {
 // explainFailure says why a member that is before its point of no return cannot be replaced. It returns an empty string if the replacement may still
 // succeed.
 func explainFailure(s *state.State, m *view.Member) string {
-	switch c, late := &m.Copy.Copier, volumes.ExplainLateHelper(s.Now, m); {
+	switch c, late := &m.Copy.Copier, storage.ExplainLateHelper(s.Now, m); {
 	case m.Record.Failing != "": // A step has kept returning this error.
 		return m.Record.Failing
-	case c.Completed == "" && (c.Final || c.Failures >= volumes.HelperAttempts):
+	case c.Completed == "" && (c.Final || c.Failures >= storage.HelperAttempts):
 		return "the new volumes can't be prepared: " + c.Failure
 	case late != "":
 		return "the pod that tests the new volumes " + late

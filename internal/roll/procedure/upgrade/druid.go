@@ -3,7 +3,6 @@ package upgrade
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -14,8 +13,8 @@ import (
 type managedByDruid struct{ state.Defaults }
 
 // Effects declares no effect, so that the engine skips the shared sequence and calls Advance directly (see engine.chooseStep).
-func (managedByDruid) Effects() effect.Set {
-	return effect.None
+func (managedByDruid) Effects() state.Effects {
+	return state.None
 }
 
 func (managedByDruid) NeedsChange(*state.State, *view.Member) bool { return false }

@@ -18,10 +18,8 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -47,8 +45,8 @@ func Choose(s *state.State) state.Procedure {
 // forward upgrades one member at a time.
 type forward struct{ state.Defaults }
 
-func (forward) Effects() effect.Set {
-	return effect.InterruptsMembers | effect.RestartsPods | effect.AppliesTemplate | effect.UpgradesImage
+func (forward) Effects() state.Effects {
+	return state.InterruptsMembers | state.RestartsPods | state.AppliesTemplate | state.UpgradesImage
 }
 
 func (forward) NeedsChange(_ *state.State, m *view.Member) bool { return !m.Pod.Current }
@@ -131,27 +129,27 @@ func (forward) Advance(s *state.State, m *view.Member) *decision.Decision {
 	}
 	switch {
 	case !m.Pod.Exists:
-		return restart.AwaitPod(s, m)
+		return workload.AwaitPod(s, m)
 	case m.Pod.Terminating:
 		return decision.AwaitTermination(m)
 	case !m.Pod.Current:
 		if d := precondition.BeforeImageRestart.Check(s, m); d != nil {
 			return d
 		}
-		return restart.RemovePod(s, m)
-	case s.Wanted == 1 && m.Pod.Class == view.PodDead && !s.HasEffect(effect.RevertsImage):
+		return workload.RemovePod(s, m)
+	case s.Wanted == 1 && m.Pod.Class == view.PodDead && !s.HasEffect(state.RevertsImage):
 		// No other member can say whether the data has the new version, so the task does not roll back automatically.
 		return decision.AwaitMember(m, v1alpha1.TaskReasonRejoining,
 			"the only member %s does not start with the new image%s. To go back before it has served, run %s, "+
 				"set the old image and flags in the StatefulSet, and run %s", m.Name, advice.Prefixed(": ", m.Pod.Message),
 			advice.Plugin("rollout abort").For(s.Key).With("--force").Quoted(), advice.Kubectl("delete pod").With(m.Name).In(s.Key.Namespace).Quoted())
-	case member.IsHealthyVoter(m) && !s.HasEffect(effect.RevertsImage) && m.Version != s.Task.Image.Version:
+	case member.IsHealthyVoter(m) && !s.HasEffect(state.RevertsImage) && m.Version != s.Task.Image.Version:
 		// The preconditions were checked for the expected version, so an image with another version must not reach more members.
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonWrongVersion,
 			"%s runs etcd %s with the new image, but %s was expected. Abort the task, and correct --image or --version",
 			m.Name, cmp.Or(m.Version, "of an unknown version"), s.Task.Image.Version)
 	}
-	return restart.FinishMember(s, m)
+	return workload.FinishMember(s, m)
 }
 
 func (forward) IsPastPointOfNoReturn(_ *state.State, m *view.Member) bool {

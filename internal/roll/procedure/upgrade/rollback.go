@@ -3,7 +3,6 @@ package upgrade
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/cleanup"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
@@ -16,8 +15,8 @@ import (
 // rollback gives the upgraded members the old image again. It restarts them in the same way as the upgrade does.
 type rollback struct{ forward }
 
-func (rollback) Effects() effect.Set {
-	return effect.InterruptsMembers | effect.RestartsPods | effect.AppliesTemplate | effect.RevertsImage
+func (rollback) Effects() state.Effects {
+	return state.InterruptsMembers | state.RestartsPods | state.AppliesTemplate | state.RevertsImage
 }
 
 // Prepare restores the old image in the pod template, and ends the task if no pod has the new image. It returns nil if pods have yet to be replaced.

@@ -1,2 +1,0 @@
-// Package util groups small helper packages that know nothing about etcd.
-package util
