@@ -71,7 +71,7 @@ func TestRescueCommands(t *testing.T) {
 		"rescue DIR --to DIR/member/x.db":          {3, "which this command only reads"},
 		"rescue DIR --to NEW --before 10":          {3, "has no entry 10"},
 		"rescue DIR --to NEW --base NEW":           {2, "does not exist"},
-		"rescue DIR --to NEW --base rescue.go":     {3, "format is unknown"},
+		"rescue DIR --to NEW --base root.go":       {3, "format is unknown"},
 		"rescue DIR --to NEW --etcd DIR/not-there": {2, "Specify the program with --etcd"},
 	} {
 		got := here(t, strings.Fields(names.Replace(args))...)

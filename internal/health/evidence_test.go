@@ -53,6 +53,16 @@ func TestEmptyMajorityIsComparedFirst(t *testing.T) {
 	}
 }
 
+func TestStopForComparisonNeedsNodes(t *testing.T) {
+	for noNode, isAdvised := range map[string]bool{"": true, "no node fits main-0": false} {
+		c := foundedAgo(900*time.Hour, recreated(2*time.Minute, 1, 2), respondingAsFounders, hash(0, 7, 100, 0), hash(1, 8, 100, 0), hash(2, 8, 100, 0))
+		c.NextPod = &model.NextPod{NoNode: noNode}
+		if got := describeAll(c); strings.Contains(got, "set replicas to 0") != isAdvised {
+			t.Errorf("with %q, got:\n%s", noNode, got)
+		}
+	}
+}
+
 func TestReboundVolumesDidNotStartEmpty(t *testing.T) {
 	for volumeOf, isReported := range map[string]bool{"new": true, "earlier": false} {
 		c := foundedAgo(900*time.Hour, recreated(2*time.Minute, 1, 2), respondingAsFounders, equalHashes)

@@ -24,7 +24,7 @@ import (
 )
 
 func TestRestoreSummary(t *testing.T) {
-	const head, details = "sts/main in namespace ns: restore the cluster\n  Source:     the backup\n", "  Details:    the evidence\n"
+	const head = "sts/main in namespace ns: restore the cluster\n  Source:     the backup\n"
 	for want, s := range map[string]v1alpha1.RestoreStatement{
 		"  Revision:   at least 196\n  Voters:     3\n  Data loss:  none\n": {
 			Revision: 196, Voters: 3, FormerVoters: 3, Loss: v1alpha1.LossNone, Identity: v1alpha1.IdentitySame,
@@ -37,8 +37,8 @@ func TestRestoreSummary(t *testing.T) {
 		},
 	} {
 		s.Source = "the backup"
-		if got := taskview.RestoreSummary(clitest.UnconfirmedRestore(&s), taskview.Options{}); got != head+want+details {
-			t.Errorf("got\n%swant\n%s", got, head+want+details)
+		if got := taskview.RestoreSummary(clitest.UnconfirmedRestore(&s), taskview.Options{}); got != head+want {
+			t.Errorf("got\n%swant\n%s", got, head+want)
 		}
 	}
 	if got := taskview.RestoreSummary(clitest.UnconfirmedRestore(nil), taskview.Options{}); got != "the evidence\n" {
@@ -46,7 +46,7 @@ func TestRestoreSummary(t *testing.T) {
 	}
 }
 
-func TestRestoreSummaryPrintsNotesInsteadOfDetails(t *testing.T) {
+func TestRestoreSummaryPrintsNotes(t *testing.T) {
 	restore := clitest.UnconfirmedRestore(&v1alpha1.RestoreStatement{Loss: v1alpha1.LossNone, Identity: v1alpha1.IdentitySame})
 	restore.Status.Restore.Notes = []string{"first", "second"}
 	const want = "  Data loss:  none\n  Note:       first\n  Note:       second\n"

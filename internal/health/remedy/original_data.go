@@ -78,7 +78,7 @@ func (od *OriginalData) KeepDataOf(m model.Member, younger []string) advice.Step
 	// Beside a quorum, a restore reads a member that is down only if the user names that member.
 	verb, flags := "plan restore", "--from "+advice.Quote("member="+m.Name)
 	if m.PodState.Value.Etcd.Ready { // Only the files show that the members have different histories, and restore reads no member that serves.
-		save, verb, flags = save.Do("stop all members. To do so, "+od.tasks.describeScaleToZero()), "restore", ""
+		save, verb, flags = save.Do("stop all members. To do so, "+od.tasks.describeScaleToZero()).Needing(advice.Restart), "restore", ""
 	}
 	return keep.Then(numberSteps(save.Then(advice.Lead("compare their data, and run the command that is listed for the real data. "+
 		"What the other members have written stays only on their retained volumes", od.tasks.startTask(nil, verb, flags)))))

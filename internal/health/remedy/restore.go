@@ -214,7 +214,7 @@ func (rs *Restoration) restoreFrom(verb, flags string, needsStop bool) advice.St
 		first = append(first, "create the StatefulSet again, with replicas: 0")
 	}
 	if needsStop {
-		first = append(first, rs.tasks.describeScaleToZero())
+		return rs.tasks.startTask(append(first, rs.tasks.describeScaleToZero()), verb, flags).Needing(advice.Restart)
 	}
 	return rs.tasks.startTask(first, verb, flags)
 }

@@ -47,7 +47,7 @@ func (ts *Tasks) listHookPrerequisites() []string {
 		"=true if the hook neither removes the member nor deletes data"}
 }
 
-// describeScaleToZero says how to stop all members. Stopping a member deletes its volume if the PVC is terminating, or if the
+// describeScaleToZero says how to stop all members, for a step that needs advice.Restart. Stopping a member deletes its volume if the PVC is terminating, or if the
 // StatefulSet's persistentVolumeClaimRetentionPolicy says so.
 func (ts *Tasks) describeScaleToZero() string {
 	scale := "set replicas to 0 in " + cmp.Or(ts.Cluster.Set.Value.Owner, ts.Cluster.Key.Argument())
