@@ -150,7 +150,7 @@ func TestOtherOwner(t *testing.T) {
 		t.Fatalf("%v: %s", err, out)
 	}
 	for text, want := range map[string]bool{
-		"publisher.Repository=Some-Team/etcd-tool ":            true,
+		"version.Repository=Some-Team/etcd-tool ":              true,
 		"https://github.com/Some-Team/etcd-tool/releases/":     true,
 		"repository: ghcr.io/some-team/agent":                  true,
 		"repository: " + version.ImageRepository("controller"): true,
