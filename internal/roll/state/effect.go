@@ -1,7 +1,6 @@
 package state
 
-// This file names what a task does to a cluster. The effects select the checks of precondition.Preflight.
-// Effects is a set of effects.
+// Effects is a set of what a task does to a cluster. The effects select the checks of precondition.Preflight.
 type Effects uint64
 
 // Has reports whether the set contains at least one of the given effects.
