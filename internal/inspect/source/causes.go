@@ -31,13 +31,9 @@ func (c *Server) readCauses(ctx context.Context, s *Set, clusters map[model.Key]
 		}
 	}
 	r.readClaimCreations(ctx, clusters)
-	claims := map[string]*claimObject{}
+	claims := map[string]string{}
 	for i := range s.claims {
-		claims[s.claims[i].Metadata.key()] = &s.claims[i]
-	}
-	for i := range s.pods {
-		// Only the volume shows how old the data of such a PVC is.
-		r.volumesOf(ctx, &s.pods[i], claims, isBoundAgain)
+		claims[s.claims[i].Metadata.key()] = s.claims[i].Spec.Value.VolumeName.Value
 	}
 	// Unready pods come first, followed by pods with a recently restarted container.
 	var troubled, restarted []*podObject
@@ -59,7 +55,9 @@ func (c *Server) readCauses(ctx context.Context, s *Set, clusters map[model.Key]
 				r.warnings(ctx, "Node", objectMeta{Name: node})
 			}
 		} else {
-			r.volumesOf(ctx, o, claims, func(model.Claim) bool { return true })
+			for _, used := range o.usedClaims() {
+				r.volume(ctx, claims[o.Metadata.Namespace.Value+"/"+used.claim])
+			}
 		}
 	}
 	if withLogs {
@@ -145,16 +143,7 @@ func (r *causeReading) node(ctx context.Context, name string) {
 	})
 }
 
-// volumesOf reads the volumes of those PVCs of a pod that pass a test.
-func (r *causeReading) volumesOf(ctx context.Context, pod *podObject, claims map[string]*claimObject, passes func(model.Claim) bool) {
-	for _, used := range pod.usedClaims() {
-		if o := claims[pod.Metadata.Namespace.Value+"/"+used.claim]; o != nil && passes(o.claim()) {
-			r.volume(ctx, o.Spec.Value.VolumeName.Value)
-		}
-	}
-}
-
-// volume reads a volume, and checks whether any node can use the volume.
+// volume reads a volume that a pod is waiting for, and checks whether any node can use the volume.
 func (r *causeReading) volume(ctx context.Context, name string) {
 	if name == "" {
 		return
