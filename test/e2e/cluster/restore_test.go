@@ -349,7 +349,12 @@ func (r *rollingCluster) restoreBackup(t *testing.T, p *druidPods) {
 	}
 
 	leases := p.leases(t)
-	r.restore(t, "", id)
+	if e2e.Soaking() { // A backup has no cluster ID, so no record leads to it from the archives of the earlier restore.
+		r.refused(t, v1alpha1.TaskReasonNewerData)
+		r.restore(t, "", id, "--allow-data-loss")
+	} else {
+		r.restore(t, "", id)
+	}
 	if s, err := p.said(t.Context()); err != nil || s.condition("AllMembersReady") != "True AllMembersReady" || !slices.ContainsFunc(r.lastTask(t).Status.Members, func(m v1alpha1.TaskMemberStatus) bool {
 		return string(m.NewID) == s.Members[0].ID
 	}) {
