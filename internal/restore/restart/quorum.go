@@ -9,6 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -52,10 +53,7 @@ func findQuorum(v *restore.View, source *v1alpha1.RestoreData) (names []string, 
 	if source == nil || history.IsSplit(v.Data) { // Members of different histories crash, or diverge unnoticed.
 		return nil, 0
 	}
-	// Starting the members would give up writes that damaged data still has.
-	if slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool {
-		return history.IsRecoverable(&d) && history.MaxRevision(&d) > 1 && history.AreSeparate(history.Copy{RestoreData: &d}, history.Copy{RestoreData: source})
-	}) {
+	if slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return mayHaveOtherHistory(&d, source) }) {
 		return nil, 0
 	}
 	// Without any member list, the task's members are taken to be the voters.
@@ -74,6 +72,17 @@ func findQuorum(v *restore.View, source *v1alpha1.RestoreData) (names []string, 
 		return nil, 0
 	}
 	return names, replicas
+}
+
+// mayHaveOtherHistory reports whether damaged or unread data may have writes from before the source's cluster began. Starting the members would
+// let that cluster overwrite the data.
+func mayHaveOtherHistory(d, source *v1alpha1.RestoreData) bool {
+	if d.State != v1alpha1.RestoreDataUnknown {
+		return history.IsRecoverable(d) && history.MaxRevision(d) > 1 && history.AreSeparate(history.Copy{RestoreData: d}, history.Copy{RestoreData: source})
+	}
+	// The log of a member that has rejoined on a new volume is older than that volume.
+	isOlder := d.DataSince != nil && source.DataSince != nil && source.DataSince.Sub(d.DataSince.Time) > safety.CreatedTogether
+	return isOlder && history.HasBegunAfter(source, source.DataSince.Add(-safety.CreatedTogether))
 }
 
 // DescribeQuorum tells the user which members FindQuorum has found.
