@@ -15,8 +15,9 @@ const (
 	plugin  = "kubectl etcdmember"
 	flux    = "flux"
 
-	// fieldManagerFlag replaces kubectl's default field manager. Flux removes all fields whose manager's name starts with "kubectl".
-	fieldManagerFlag = "--field-manager=etcdmember"
+	// FieldManager replaces kubectl's default field manager. Flux removes all fields whose manager's name starts with "kubectl".
+	FieldManager     = "etcdmember"
+	fieldManagerFlag = "--field-manager=" + FieldManager
 )
 
 // Command is a shell command. The methods return modified copies. The zero value means no command, and prints nothing.

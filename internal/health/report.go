@@ -35,6 +35,10 @@ type Report struct {
 	// IsUnanswered is true if Options.NeedsAnswer is set, and no member could be queried. A finding MemberNotAsked without a subject
 	// then says why.
 	IsUnanswered bool
+	// StartsPods is true if the advice of a fault starts a pod, and so depends on Cluster.NextPod. StoppedByHand has the members that the user
+	// then stops without a task.
+	StartsPods    bool
+	StoppedByHand []string
 	// At is the time against which ages were measured.
 	At time.Time
 
@@ -95,6 +99,7 @@ func (p *pipeline) buildReport(s verdict.Summary) Report {
 	r.Findings = slices.Grow(r.Findings, len(p.findings))
 	for _, f := range p.findings {
 		r.Findings = append(r.Findings, renderFinding(f, r.route))
+		r.StartsPods, r.StoppedByHand = r.StartsPods || f.StartsPods, append(r.StoppedByHand, f.StoppedByHand...)
 	}
 	return r
 }

@@ -37,6 +37,16 @@ func TestUpdateStrategyLeft(t *testing.T) {
 	if got := findingsOf(asked(3, onDelete, left), finding.UpdateStrategyLeft); !strings.HasPrefix(got, "Warning : a task has left") || !strings.Contains(got, "roll-pods") {
 		t.Errorf("a strategy that a task has left gives %q", got)
 	}
+	advised := func(c *model.Cluster) { c.Set.Value.StrategyAdvised = true }
+	if got := findingsOf(asked(3, onDelete, advised), finding.UpdateStrategyLeft); !strings.HasPrefix(got, "Notice : a repair has left") || !strings.Contains(got, `"type":"RollingUpdate"`) {
+		t.Errorf("a strategy that was set for a repair gives %q", got)
+	}
+	outdated := func(c *model.Cluster) {
+		c.Set.Value.UpdateRevision, c.Members[0].PodState.Value.RevisionHash = "new", "old"
+	}
+	if got := findingsOf(asked(3, onDelete, advised, outdated), finding.UpdateStrategyLeft); got != "" {
+		t.Errorf("an unfinished repair gives %q", got)
+	}
 	if got := findingsOf(asked(3, onDelete), finding.UpdateStrategyLeft); got != "" {
 		t.Errorf("the user's own strategy gives %q", got)
 	}

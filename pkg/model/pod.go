@@ -43,6 +43,8 @@ type StatefulSet struct {
 	Quota int64 `json:",omitempty"`
 	// StrategyLeft is true if a task has ended and left the update strategy OnDelete, and nobody has set the strategy since.
 	StrategyLeft bool `json:",omitempty"`
+	// StrategyAdvised is true if the update strategy is OnDelete, and was set by a command that the plugin has printed.
+	StrategyAdvised bool `json:",omitempty"`
 	// NoClaims is true if the StatefulSet has no volume claim template.
 	NoClaims bool
 	// UnfinishedRestore names the task that has ended while the members were stopped, or were serving wrong data. It is empty if there is none.

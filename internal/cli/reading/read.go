@@ -174,11 +174,9 @@ func (o *Reader) Read(ctx context.Context) ([]health.Report, error) {
 			}
 			r = health.Judge(clusters[i], o.healthOptionsFor(clusters[i].Key, judgement))
 		}
-		if o.WithNextPod && o.Server != nil && clusters[i].Set.Known() {
-			if stopped, isAdvised := listManualStops(&clusters[i], r); isAdvised {
-				clusters[i].NextPod = o.tryNextPod(ctx, &clusters[i], stopped)
-				r = health.Judge(clusters[i], o.healthOptionsFor(clusters[i].Key, judgement))
-			}
+		if o.WithNextPod && o.Server != nil && clusters[i].Set.Known() && r.StartsPods {
+			clusters[i].NextPod = o.tryNextPod(ctx, &clusters[i], r.StoppedByHand)
+			r = health.Judge(clusters[i], o.healthOptionsFor(clusters[i].Key, judgement))
 		}
 		clusters[i].Members = nil // The report contains the members.
 		// The verdict above considers all members. The selector only hides some of them.

@@ -66,13 +66,23 @@ func (ck *Checker) checkRollout(s model.StatefulSet) {
 	}
 }
 
-// checkStrategyLeft reports an update strategy that a task could not restore (rule 14).
+// checkStrategyLeft reports an update strategy that a task could not restore (rule 14), or that the user has set for a repair.
 func (ck *Checker) checkStrategyLeft(s model.StatefulSet) {
-	if _, isRunning := ck.FindActiveTask(); !s.StrategyLeft || isRunning {
+	if _, isRunning := ck.FindActiveTask(); isRunning || (!s.StrategyLeft && !s.StrategyAdvised) {
+		return
+	}
+	old, _ := ck.ListOutdatedPods()
+	if s.StrategyAdvised {
+		// The repair may still need OnDelete. A rollout would erase data that is on no PVC.
+		isRepaired := len(old) == 0 && s.Generation <= s.ObservedGeneration && !ck.IsAnyEtcdUnready()
+		if isRepaired && !ck.HasEphemeralData() && ck.Cluster.Key.Kind == model.KindStatefulSet {
+			ck.found.Add(finding.UpdateStrategyLeft, finding.Notice, "", "a repair has left updateStrategy OnDelete: Kubernetes does not roll out changes of the pod template",
+				advice.Do("set the strategy back. No pod restarts", advice.SetRollingUpdate(ck.Cluster.Key, 0)))
+		}
 		return
 	}
 	next := advice.Lead("let a task restore the strategy. No pod restarts", ck.advisor.Tasks.Roll("roll-pods", ""))
-	if old, _ := ck.ListOutdatedPods(); len(old) > 0 {
+	if len(old) > 0 {
 		next = advice.Do("do not apply a manifest or chart that sets RollingUpdate yet. Repeat the unfinished command for " + strings.Join(old, ", ") +
 			", and that task restores the strategy").Then(advice.Lead("if those pods can stay on their nodes, replace them instead", ck.advisor.Tasks.Roll("roll-pods", "")))
 	}

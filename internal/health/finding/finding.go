@@ -35,6 +35,10 @@ type Finding struct {
 	IsNext bool
 	// IsLeftToTask is true if the finding describes a state that a task causes on purpose, and will end. Package revise sets the field.
 	IsLeftToTask bool
+	// StartsPods is true if the advice starts a pod. StoppedByHand has the members that the user then stops without a task. Package revise sets
+	// the fields.
+	StartsPods    bool
+	StoppedByHand []string
 	// Latency orders findings about slow members, so that the slowest member comes first.
 	Latency time.Duration
 	// IsAboutClock is true if the finding says that the clock of the member's node is wrong.

@@ -14,12 +14,15 @@ import (
 // withholdRepairs removes the commands of every repair that lacks a condition. A condition that is unknown holds, and the step names it.
 func (rv *reviser) withholdRepairs() {
 	isQuorumUnknown := rv.state.Quorum.State == tally.QuorumIsUnknown
-	if len(rv.broken) == 0 && !isQuorumUnknown {
-		return
-	}
 	for i, f := range rv.findings {
+		if f.Severity == finding.Notice && len(rv.broken) == 0 {
+			continue
+		}
 		for at, step := range f.Steps {
 			needs := rv.needsOf(f, step)
+			if f.Severity != finding.Notice {
+				rv.noteStart(&rv.findings[i], step, needs)
+			}
 			if against := rv.listBroken(i, needs); len(against) > 0 {
 				rv.findings[i].Steps = withhold(rv.findings[i].Steps, at, against)
 				break
@@ -35,6 +38,21 @@ func (rv *reviser) withholdRepairs() {
 				rv.findings[i].Steps = slices.Clone(rv.findings[i].Steps)
 				rv.findings[i].Steps[at] = step.Reword(func(text string) string { return text + " (this needs " + unconfirmed + ", which is not confirmed)" })
 			}
+		}
+	}
+}
+
+// noteStart records that a step starts pods, so that the caller can try such a pod and judge again (safety rule 23). A task finds its own nodes,
+// and the present template does not show where the pods of another template will run.
+func (rv *reviser) noteStart(f *finding.Finding, step advice.Step, needs advice.Need) {
+	isOnPage, changesPods := step.Needs&advice.PodsStart != 0, step.Effect&advice.ChangesPods != 0
+	f.StartsPods = f.StartsPods || changesPods || needs&advice.PodsStart != 0
+	if f.Steps.ChangeTemplate() || (!isOnPage && !changesPods) {
+		return
+	}
+	for _, m := range rv.Cluster.Members {
+		if slices.Contains(step.Pods, m.Pod) || (isOnPage && len(step.Pods) == 0) {
+			f.StoppedByHand = append(f.StoppedByHand, m.Name)
 		}
 	}
 }

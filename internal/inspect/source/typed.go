@@ -12,8 +12,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
-
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
 // Leases and StatefulSets are read from the API server as protobuf, which is much cheaper than JSON for both sides. These lists can be
@@ -94,7 +92,7 @@ func (c *Server) listStatefulSets(ctx context.Context, namespace string) *typedL
 
 func typedStatefulSet(from *appsv1.StatefulSet, o *statefulSetObject) {
 	o.Metadata.objectMeta = typedMeta(&from.ObjectMeta)
-	if from.Annotations[v1alpha1.AnnotationOriginalStrategy] != "" { // The field managers are large, and only needed in this case.
+	if from.Spec.UpdateStrategy.Type != appsv1.RollingUpdateStatefulSetStrategyType { // The field managers are large, and only needed in this case.
 		managers, _ := json.Marshal(from.ManagedFields)
 		_ = json.Unmarshal(managers, &o.Metadata.ManagedFields) // A lax value accepts any JSON.
 	}

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // TestTypedProbes: a template has the same probes from a server as from a file.
@@ -53,24 +54,27 @@ func TestTypedPreStopHook(t *testing.T) {
 func TestStrategyLeft(t *testing.T) {
 	const left = v1alpha1.AnnotationOriginalStrategy
 	for name, c := range map[string]struct {
-		annotation, strategy, managed string
-		want                          bool
+		annotation, strategy, manager, managed string
+		want                                   [2]bool
 	}{
-		"left":              {left, "OnDelete", `{"f:replicas": {}, "f:updateStrategy": {}}`, true},
-		"chosen afterwards": {left, "OnDelete", `{"f:updateStrategy": {"f:type": {}}}`, false},
-		"reverted":          {left, "RollingUpdate", `{}`, false},
-		"never overridden":  {"other", "OnDelete", `{}`, false},
+		"left":              {left, "OnDelete", "helm", `{"f:replicas": {}, "f:updateStrategy": {}}`, [2]bool{true, false}},
+		"chosen afterwards": {left, "OnDelete", "helm", `{"f:updateStrategy": {"f:type": {}}}`, [2]bool{}},
+		"advised":           {"other", "OnDelete", "etcdmember", `{"f:updateStrategy": {"f:type": {}}}`, [2]bool{false, true}},
+		"reverted":          {left, "RollingUpdate", "etcdmember", `{"f:updateStrategy": {"f:type": {}}}`, [2]bool{}},
+		"never overridden":  {"other", "OnDelete", "etcdmember", `{}`, [2]bool{}},
 	} {
-		raw := []byte(`{"metadata": {"annotations": {"` + c.annotation + `": "{}"}, "managedFields": [{"fieldsV1": {"f:spec": ` + c.managed + `}}]},
-			"spec": {"updateStrategy": {"type": "` + c.strategy + `"}}}`)
+		raw := []byte(`{"metadata": {"annotations": {"` + c.annotation + `": "{}"}, "managedFields": [{"manager": "` + c.manager + `",
+			"fieldsV1": {"f:spec": ` + c.managed + `}}]}, "spec": {"updateStrategy": {"type": "` + c.strategy + `"}}}`)
 		var typed appsv1.StatefulSet
 		var fromFile, fromServer statefulSetObject
 		if err := errors.Join(json.Unmarshal(raw, &typed), json.Unmarshal(raw, &fromFile)); err != nil {
 			t.Fatal(err)
 		}
 		typedStatefulSet(&typed, &fromServer)
-		if server, file := fromServer.set().StrategyLeft, fromFile.set().StrategyLeft; server != c.want || file != c.want {
-			t.Errorf("%s: got %t for a server and %t for a file, want %t", name, server, file, c.want)
+		for from, set := range map[string]model.StatefulSet{"a server": fromServer.set(), "a file": fromFile.set()} {
+			if got := [2]bool{set.StrategyLeft, set.StrategyAdvised}; got != c.want {
+				t.Errorf("%s: got %t from %s, want %t", name, got, from, c.want)
+			}
 		}
 	}
 }

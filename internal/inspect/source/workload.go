@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -185,7 +186,8 @@ type statefulSetMeta struct {
 
 // managedSetFields has the fields of one field manager that say whether the manager has chosen the update strategy.
 type managedSetFields struct {
-	Fields lax[struct {
+	Manager lax[string] `json:"manager"`
+	Fields  lax[struct {
 		Spec lax[struct {
 			UpdateStrategy lax[struct {
 				Type lax[struct{}] `json:"f:type"`
@@ -194,12 +196,19 @@ type managedSetFields struct {
 	}] `json:"fieldsV1"`
 }
 
-// isStrategyLeft reports whether a task has left OnDelete. A task gives up its ownership of the field, so a manager of the field has set it later.
-func (o *statefulSetObject) isStrategyLeft() bool {
-	isChosen := slices.ContainsFunc(o.Metadata.ManagedFields.Value, func(m lax[managedSetFields]) bool {
-		return m.Value.Fields.Value.Spec.Value.UpdateStrategy.Value.Type.OK
-	})
-	return o.Spec.Value.UpdateStrategy.Value.Type.Value == "OnDelete" && o.Metadata.Annotations.Value[v1alpha1.AnnotationOriginalStrategy] != "" && !isChosen
+// findOnDelete reports whether a task or the plugin's advice has left OnDelete. A task gives up its ownership of the field, so a manager of
+// the field has set it later.
+func (o *statefulSetObject) findOnDelete() (byTask, byAdvice bool) {
+	if o.Spec.Value.UpdateStrategy.Value.Type.Value != advice.OnDelete {
+		return false, false
+	}
+	var managers []string
+	for _, m := range o.Metadata.ManagedFields.Value {
+		if m.Value.Fields.Value.Spec.Value.UpdateStrategy.Value.Type.OK {
+			managers = append(managers, m.Value.Manager.Value)
+		}
+	}
+	return len(managers) == 0 && o.Metadata.Annotations.Value[v1alpha1.AnnotationOriginalStrategy] != "", slices.Equal(managers, []string{advice.FieldManager})
 }
 
 type statefulSetObject struct {
@@ -270,11 +279,11 @@ func (o *statefulSetObject) set() model.StatefulSet {
 		Template:       runs.model(),
 		Bootstraps:     o.settings().bootstraps,
 		Quota:          o.settings().quota,
-		StrategyLeft:   o.isStrategyLeft(),
 		NoClaims:       len(spec.VolumeClaimTemplates.Value) == 0,
 	}
 	set.Template.NeverCompacts, set.Template.ErasesData = o.settings().neverCompacts, o.settings().erases
 	set.UnfinishedRestore = o.Metadata.Annotations.Value[v1alpha1.AnnotationUnfinishedRestore]
+	set.StrategyLeft, set.StrategyAdvised = o.findOnDelete()
 	set.ForcesNewCluster = o.settings().forcesNewCluster
 	set.InitialStateUnknown = !set.Bootstraps && !o.settings().isStateExisting
 	if templates := spec.VolumeClaimTemplates.Value; len(templates) == 1 {

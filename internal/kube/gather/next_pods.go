@@ -48,7 +48,7 @@ func (c *Client) tryNextPods(ctx context.Context, w *model.Workload, cluster *mo
 
 // TryNextPod tries the replacement pod of one member, apart from any task. It also looks for a node for each member that
 // would stop. It returns nil if the cluster has no StatefulSet or no pod.
-func (c *Client) TryNextPod(ctx context.Context, cluster *model.Cluster, stopped []*model.Member) (*model.NextPod, error) {
+func (c *Client) TryNextPod(ctx context.Context, cluster *model.Cluster, stoppedNames []string) (*model.NextPod, error) {
 	set, err := c.sets.ReadSet(ctx, cluster.Key.Namespace, cluster.Key.Name)
 	if set == nil {
 		return nil, err
@@ -69,9 +69,10 @@ func (c *Client) TryNextPod(ctx context.Context, cluster *model.Cluster, stopped
 	if next == nil {
 		return nil, err
 	}
+	stopped := slices.DeleteFunc(slices.Clone(cluster.Members), func(m model.Member) bool { return !slices.Contains(stoppedNames, m.Name) })
 	reader := placement.Reader{Core: c.api.Core, Set: &set.Set, Pods: pods.Items, AllStop: len(stopped) > 1}
 	for _, m := range stopped {
-		switch place, err := reader.Read(ctx, m.Pod, presentVolumes(m), nil); {
+		switch place, err := reader.Read(ctx, m.Pod, presentVolumes(&m), nil); {
 		case err != nil, place.NodesUnread:
 			next.Unchecked = append(next.Unchecked, "a node for "+m.Name)
 		// Stopping a pod costs nothing if the pod has no working node.
