@@ -934,10 +934,17 @@ mutants:
 - rule: 21
   description: members start although a damaged member has forked
   file: internal/restore/restart/quorum.go
-  old: 'history.MaxRevision(&d) > 1 &&'
+  old: 'history.MaxRevision(d) > 1 &&'
   new: 'false &&'
   tests:
   - {package: ./internal/restore/decide, run: '^TestDamagedMemberHasForked$'}
+- rule: 21
+  description: a quorum that has started empty starts beside older data that is unread
+  file: internal/restore/restart/quorum.go
+  old: 'return isOlder &&'
+  new: 'return false && isOlder &&'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestNewQuorumDoesNotStartBesideUnreadData$'}
 - rule: 21
   description: nothing is said to be lost beside a voter that was not compared
   file: internal/restore/loss/proof.go

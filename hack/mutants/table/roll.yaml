@@ -1332,8 +1332,8 @@ mutants:
 - rule: 18
   description: the OnDelete of a user is taken for a strategy that was left
   file: internal/inspect/source/workload.go
-  old: '!= "" && !isChosen'
-  new: '!= "" && (!isChosen || true)'
+  old: 'return len(managers) == 0 &&'
+  new: 'return'
   tests:
   - {package: ./internal/inspect/source, run: '^TestStrategyLeft$'}
 - rule: 19
