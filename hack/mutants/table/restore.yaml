@@ -319,7 +319,7 @@ mutants:
   description: a task waits for a helper pod whose agent is too old to become ready
   file: internal/kube/worker/version.go
   old: '>= helperpod.MinVersion'
-  new: '>= helperpod.MinVersion-1'
+  new: '>= helperpod.MinVersion-2'
   tests:
   - {package: ./internal/kube/worker, run: '^TestOldAgentImage$'}
 - rule: 12
