@@ -234,7 +234,7 @@ mutants:
 - rule: 5
   description: a claim that all pods mount is rolled as the member's
   file: internal/inspect/source/pod.go
-  old: 'if claim == model.ClaimName(v.Value.Name.Value, o.Metadata.Name.Value) {'
+  old: 'if claim == model.ClaimName(v.Name, o.Metadata.Name.Value) {'
   new: 'if claim != "" {'
   tests:
   - {package: ./internal/inspect/source, run: '^TestClaimsBesideData$'}

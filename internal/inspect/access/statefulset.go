@@ -16,7 +16,7 @@ import (
 
 // OfStatefulSet returns how clients reach the members of a StatefulSet, according to etcd's command line and environment.
 func OfStatefulSet(set *appsv1.StatefulSet) model.Access {
-	c := etcdContainer(set.Spec.Template.Spec.Containers)
+	c, _ := EtcdContainer(set.Spec.Template.Spec.Containers)
 	return OfContainer(set, c, Settings(set.Annotations, c).Flags)
 }
 
@@ -83,34 +83,45 @@ func FirstURL(list string) (scheme string, port int) {
 	return m[1], port
 }
 
-// etcdContainer returns the container that runs etcd, or an empty container if there is none. Unlike etcd.ContainerIn, it also considers probes.
-func etcdContainer(containers []corev1.Container) *corev1.Container {
+// EtcdContainer returns the container that runs etcd, or an empty container and false if there is none. Unlike etcd.ContainerIn, it also
+// considers probes.
+func EtcdContainer(containers []corev1.Container) (*corev1.Container, bool) {
 	plain := make([]etcd.Container, len(containers))
 	for i := range containers {
-		c := &containers[i]
-		plain[i] = etcd.ContainerOf(c)
-		for _, p := range []*corev1.Probe{c.ReadinessProbe, c.LivenessProbe, c.StartupProbe} {
-			plain[i].Probes = append(plain[i].Probes, probeText(p, c.Ports))
-		}
+		plain[i] = WithProbes(&containers[i])
 	}
 	if i := etcd.FindContainer(plain); i >= 0 {
-		return &containers[i]
+		return &containers[i], true
 	}
-	return &corev1.Container{}
+	return &corev1.Container{}, false
 }
 
-// probeText returns a probe in the form of etcd.Container.Probes, or an empty string if the probe is neither a command nor an HTTP request.
-func probeText(p *corev1.Probe, ports []corev1.ContainerPort) string {
+// WithProbes is like etcd.ContainerOf, but includes the probes.
+func WithProbes(c *corev1.Container) etcd.Container {
+	plain := etcd.ContainerOf(c)
+	for _, p := range []*corev1.Probe{c.ReadinessProbe, c.LivenessProbe, c.StartupProbe} {
+		plain.Probes = append(plain.Probes, ProbeText(p, c.Ports))
+	}
+	return plain
+}
+
+// ProbeText returns a probe in the form of etcd.Container.Probes, or an empty string if the probe is neither a command nor an HTTP request.
+func ProbeText(p *corev1.Probe, ports []corev1.ContainerPort) string {
 	switch {
 	case p != nil && p.Exec != nil:
 		return strings.Join(p.Exec.Command, " ")
 	case p != nil && p.HTTPGet != nil:
-		port := p.HTTPGet.Port.String()
-		if i := slices.IndexFunc(ports, func(named corev1.ContainerPort) bool { return named.Name == port }); i >= 0 {
-			port = strconv.Itoa(int(ports[i].ContainerPort))
-		}
-		return p.HTTPGet.Path + ":" + port
+		return p.HTTPGet.Path + ":" + PortOf(p.HTTPGet, ports)
 	default:
 		return ""
 	}
+}
+
+// PortOf returns the port of a probe's request. The name of a port is resolved if the container has that port.
+func PortOf(get *corev1.HTTPGetAction, ports []corev1.ContainerPort) string {
+	port := get.Port.String()
+	if i := slices.IndexFunc(ports, func(named corev1.ContainerPort) bool { return named.Name == port }); i >= 0 {
+		return strconv.Itoa(int(ports[i].ContainerPort))
+	}
+	return port
 }

@@ -10,6 +10,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -180,26 +182,27 @@ func (s *archiveSet) archives(namespace string) []model.Archive {
 // volume converts a PersistentVolume to an archive, and reports whether the volume is an archive of a member's data. A bound volume counts
 // only if it has an archive record, or if a restore is reading the volume.
 func (s *archiveSet) volume(v *volumeObject) (model.Archive, bool) {
-	ref, st := v.Spec.Value.ClaimRef.Value, v.Status.Value
+	ref, st := ptr.Deref(v.Spec.Value.ClaimRef, corev1.ObjectReference{}), v.Status.Value
 	a := model.Archive{
-		Name: v.Metadata.Name.Value, Claim: ref.Name.Value, Cluster: model.Key{Namespace: ref.Namespace.Value}, Time: time.Time(st.Since.Value),
-		Size: int64(v.Spec.Value.Capacity.Value.Storage.Value), UID: v.Metadata.UID.Value, Version: v.Metadata.ResourceVersion.Value,
-		Manual: v.Metadata.Annotations.Value[annotationProvisioner] == "", Message: st.Message.Value,
+		Name: v.Metadata.Name.Value, Claim: ref.Name, Cluster: model.Key{Namespace: ref.Namespace},
+		Time: ptr.Deref(st.LastPhaseTransitionTime, metav1.Time{}).Time,
+		Size: v.Spec.Value.Capacity.Storage().Value(), UID: v.Metadata.UID.Value, Version: v.Metadata.ResourceVersion.Value,
+		Manual: v.Metadata.Annotations.Value[annotationProvisioner] == "", Message: st.Message,
 	}
 	a.SharedWith, a.NFS, a.Created = s.sharedWith[a.Name], s.onNFS[a.Name], time.Time(v.Metadata.CreationTimestamp.Value)
-	former, wasRead := safety.FormerClaimOf(v.Metadata.Annotations.Value, ref.Name.Value)
+	former, wasRead := safety.FormerClaimOf(v.Metadata.Annotations.Value, ref.Name)
 	if wasRead {
 		a.Claim, a.Time = former.Name, former.Released
 	}
 	recorded := s.addRecord(&a, &v.Metadata)
-	switch phase := st.Phase.Value; {
+	switch phase := string(st.Phase); {
 	case phase == "Bound" && !recorded && !wasRead:
 		return a, false
 	case phase == "Bound":
-		a.State, a.Message = model.ArchiveInUse, "PVC "+ref.Name.Value+" uses the volume"
+		a.State, a.Message = model.ArchiveInUse, "PVC "+ref.Name+" uses the volume"
 	case phase == "Failed":
 		a.State = model.ArchiveFailed
-	case v.Metadata.DeletionTimestamp.OK, v.Spec.Value.ReclaimPolicy.Value != "Retain":
+	case v.Metadata.DeletionTimestamp.OK, v.Spec.Value.PersistentVolumeReclaimPolicy != "Retain":
 		a.State = model.ArchiveDeleting
 	case phase != "Released" && phase != "Available":
 		a.State, a.Message = model.ArchiveUnknown, cmp.Or(a.Message, "the phase of the volume is "+cmp.Or(phase, "empty"))
@@ -211,7 +214,7 @@ func (s *archiveSet) volume(v *volumeObject) (model.Archive, bool) {
 	}
 	a.Recorded = recorded || s.attributeByTask(&a)
 	// An available volume is reserved for a future PVC. A restore that read such a volume would take the reservation away.
-	isReserved := st.Phase.Value == "Available" && !wasRead
+	isReserved := st.Phase == "Available" && !wasRead
 	is := a.Recorded || s.attributeByClaim(&a) || (!isReserved && s.attributeByTemplate(&a))
 	// The clusters were read before the volumes, so the list includes the volume of every PVC that was bound at that time.
 	a.Awaited = s.namedAfterClaim[a.Name] && slices.ContainsFunc(s.clusters, func(c model.Cluster) bool {

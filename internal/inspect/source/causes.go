@@ -33,7 +33,7 @@ func (c *Server) readCauses(ctx context.Context, s *Set, clusters map[model.Key]
 	r.readClaimCreations(ctx, clusters)
 	claims := map[string]string{}
 	for i := range s.claims {
-		claims[s.claims[i].Metadata.key()] = s.claims[i].Spec.Value.VolumeName.Value
+		claims[s.claims[i].Metadata.key()] = s.claims[i].Spec.Value.VolumeName
 	}
 	// Unready pods come first, followed by pods with a recently restarted container.
 	var troubled, restarted []*podObject
@@ -49,10 +49,10 @@ func (c *Server) readCauses(ctx context.Context, s *Set, clusters map[model.Key]
 	troubled = troubled[:min(len(troubled), maxExplainedPods)]
 	for _, o := range troubled {
 		r.warnings(ctx, "Pod", o.Metadata)
-		if node := o.Spec.Value.NodeName; node.Value != "" {
-			r.node(ctx, node.Value)
+		if node := o.Spec.Value.NodeName; node != "" {
+			r.node(ctx, node)
 			if withLogs {
-				r.warnings(ctx, "Node", objectMeta{Name: node})
+				r.warnings(ctx, "Node", objectMeta{Name: given(node)})
 			}
 		} else {
 			for _, used := range o.usedClaims() {

@@ -29,7 +29,7 @@ func (b *builder) podsAndClaims(c *cluster) {
 		name := p.Metadata.Name.Value
 		pods[name] = p
 		if c.member(name); p.isStatic() {
-			c.member(name).ListedAs = p.Spec.Value.NodeName.Value // kubeadm and OpenShift name members after their nodes.
+			c.member(name).ListedAs = p.Spec.Value.NodeName // kubeadm and OpenShift name members after their nodes.
 		}
 	}
 	b.peerServices(c, pods)
@@ -82,7 +82,8 @@ func (b *builder) readHibernation(c *cluster) *model.Hibernation {
 	}
 	if c.set != nil {
 		h.InitialMembers = c.set.settings().initialMembers
-		h.DeletesClaims = c.set.Spec.Value.ClaimRetention.Value.WhenScaled.Value == "Delete"
+		retention := c.set.Spec.Value.PersistentVolumeClaimRetentionPolicy
+		h.DeletesClaims = retention != nil && retention.WhenScaled == "Delete"
 	}
 	return h
 }
@@ -126,7 +127,7 @@ func (b *builder) claim(c *cluster, m *model.Member, p *podObject, templates []s
 	var claims []podClaim
 	if p != nil {
 		claims = p.usedClaims()
-		m.Unclaimed = len(claims) == 0 && p.Spec.Value.Volumes.Bad == ""
+		m.Unclaimed = len(claims) == 0 && !isMalformed(p.Spec.Value.Volumes)
 	} else {
 		for _, t := range templates {
 			claims = append(claims, podClaim{t, model.ClaimName(t, m.Pod)})
@@ -157,7 +158,7 @@ func (b *builder) readClaim(o *claimObject) model.Claim {
 		claim.Trouble = b.lastWarning("PersistentVolumeClaim", o.Metadata.Namespace.Value, claim.Name, claim.UID, provisioning)
 	}
 	if v := b.volumesByName[claim.Volume]; v != nil {
-		claim.ReclaimPolicy, claim.Handle = v.Spec.Value.ReclaimPolicy.Value, v.Spec.Value.CSI.Value.VolumeHandle.Value
+		claim.ReclaimPolicy, claim.Handle = string(v.Spec.Value.PersistentVolumeReclaimPolicy), v.csi().VolumeHandle
 		claim.Provisioner = v.Metadata.Annotations.Value[annotationProvisioner]
 		// A PVC that a copy or a restore has bound to its volume does not name the driver.
 		claim.Driver = cmp.Or(v.driver(), claim.Driver)
@@ -175,7 +176,7 @@ func (b *builder) readClaim(o *claimObject) model.Claim {
 			claim.Zone = strings.Join(at.values, ", ")
 		}
 		claim.NoNode = b.hasNoNodeIn(v.place())
-		claim.Capacity = cmp.Or(claim.Capacity, int64(v.Spec.Value.Capacity.Value.Storage.Value))
+		claim.Capacity = cmp.Or(claim.Capacity, v.Spec.Value.Capacity.Storage().Value())
 	}
 	return claim
 }
@@ -219,7 +220,7 @@ func (c *cluster) isOfEarlierTemplate(o *claimObject) bool {
 	if c.set == nil || !time.Time(o.Metadata.CreationTimestamp.Value).Before(c.Set.Value.Created) {
 		return false
 	}
-	selector := c.set.Spec.Value.Selector.Value.MatchLabels.Value
+	selector := c.set.selector()
 	for label, value := range selector {
 		if o.Metadata.Labels.Value[label] != value {
 			return false

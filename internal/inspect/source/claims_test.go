@@ -5,6 +5,9 @@ import (
 	"fmt"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -174,28 +177,24 @@ func TestClaimsOfEarlierTemplate(t *testing.T) {
 
 // TestEtcdContainer: a container runs etcd by its program, and not by a path that is called so.
 func TestEtcdContainer(t *testing.T) {
-	list := func(v ...string) []string { return v }
-	sidecar := container{Name: given("backup"), Args: given(list("--data-dir=/var/lib/etcd", "--dir", "/var/lib/etcd"))}
+	type container = corev1.Container
+	sidecar := container{Name: "backup", Args: []string{"--data-dir=/var/lib/etcd", "--dir", "/var/lib/etcd"}}
 	for name, c := range map[string]struct {
 		containers []container
 		want       string
 	}{
-		"by its name":               {[]container{sidecar, {Name: given("etcd")}}, "etcd"},
-		"the only one":              {[]container{{Name: given("server")}}, "server"},
-		"by its program":            {[]container{sidecar, {Name: given("server"), Command: given(list("/usr/local/bin/etcd", "--name=x"))}}, "server"},
-		"by what a shell starts":    {[]container{sidecar, {Name: given("server"), Command: given(list("/bin/sh", "-c", "set -e\nexec /opt/etcd --name $POD"))}}, "server"},
-		"by its options":            {[]container{sidecar, {Name: given("server"), Args: given(list("--listen-peer-urls=https://0.0.0.0:2380"))}}, "server"},
-		"by its environment":        {[]container{sidecar, {Name: given("server"), Env: given([]lax[envVar]{given(envVar{Name: given("ETCD_LISTEN_PEER_URLS"), Value: given("x")})})}}, "server"},
-		"none of two that tell not": {[]container{sidecar, {Name: given("server")}}, ""},
-		"a shell that only looks":   {[]container{{Name: given("a"), Command: given(list("sh", "-c", "ls /var/lib/etcd"))}, {Name: given("b")}}, ""},
+		"by its name":               {[]container{sidecar, {Name: "etcd"}}, "etcd"},
+		"the only one":              {[]container{{Name: "server"}}, "server"},
+		"by its program":            {[]container{sidecar, {Name: "server", Command: []string{"/usr/local/bin/etcd", "--name=x"}}}, "server"},
+		"by what a shell starts":    {[]container{sidecar, {Name: "server", Command: []string{"/bin/sh", "-c", "set -e\nexec /opt/etcd --name $POD"}}}, "server"},
+		"by its options":            {[]container{sidecar, {Name: "server", Args: []string{"--listen-peer-urls=https://0.0.0.0:2380"}}}, "server"},
+		"by its environment":        {[]container{sidecar, {Name: "server", Env: []corev1.EnvVar{{Name: "ETCD_LISTEN_PEER_URLS", Value: "x"}}}}, "server"},
+		"none of two that tell not": {[]container{sidecar, {Name: "server"}}, ""},
+		"a shell that only looks":   {[]container{{Name: "a", Command: []string{"sh", "-c", "ls /var/lib/etcd"}}, {Name: "b"}}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			var all []lax[container]
-			for _, x := range c.containers {
-				all = append(all, given(x))
-			}
-			if got, _ := etcdContainer(all); got.Name.Value != c.want {
-				t.Errorf("got %q, want %q", got.Name.Value, c.want)
+			if got, _ := access.EtcdContainer(c.containers); got.Name != c.want {
+				t.Errorf("got %q, want %q", got.Name, c.want)
 			}
 		})
 	}

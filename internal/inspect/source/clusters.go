@@ -7,6 +7,9 @@ import (
 	"strings"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/utils/ptr"
+
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -210,7 +213,7 @@ func (b *builder) workload(c *cluster) {
 			set.UpdateTrouble = b.lastRefusedUpdate(c.Key, set)
 		}
 		c.Set = model.Known(set, model.SourceWorkload, b.readAt)
-		c.FirstOrdinal = int(c.set.Spec.Value.Ordinals.Value.Start.Value)
+		c.FirstOrdinal = int(ptr.Deref(c.set.Spec.Value.Ordinals, appsv1.StatefulSetOrdinals{}).Start)
 	} else {
 		c.NoSet = b.workloadsRead && c.Key.Kind != "" && len(c.External) == 0
 	}

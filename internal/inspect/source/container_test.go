@@ -3,6 +3,10 @@ package source
 import (
 	"encoding/json"
 	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
 )
 
 func TestBootstraps(t *testing.T) {
@@ -16,8 +20,8 @@ func TestBootstraps(t *testing.T) {
 		`{"command":["sh","-c","joins && etcd --initial-cluster-state existing; etcd --initial-cluster-state new"]}`: false,
 		`{"command":["/agent/etcdmember-agent","run","--","etcd","--initial-cluster=a=u"]}`:                          false,
 	} {
-		var c container
-		if err := json.Unmarshal([]byte(text), &c); err != nil || c.isInitialStateNew(c.settings(nil).Flags) != want {
+		var c corev1.Container
+		if err := json.Unmarshal([]byte(text), &c); err != nil || isInitialStateNew(&c, access.Settings(nil, &c).Flags) != want {
 			t.Errorf("%s: want %t; %v", text, want, err)
 		}
 	}

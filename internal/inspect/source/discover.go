@@ -10,8 +10,10 @@ import (
 
 	"golang.org/x/sync/errgroup"
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -101,10 +103,10 @@ func (c *Server) discoverAdopted(ctx context.Context, s *Set, namespace string) 
 }
 
 // anyContainer reports whether any container of a pod matches the predicate. workload is the name of the pod's owner.
-func anyContainer(cs []lax[container], workload string, labels map[string]string, is func(etcd.Container) bool) bool {
+func anyContainer(cs []corev1.Container, workload string, labels map[string]string, is func(etcd.Container) bool) bool {
 	names := []string{workload, labels["app"], labels["component"], labels["app.kubernetes.io/name"], labels["app.kubernetes.io/component"]}
-	return slices.ContainsFunc(cs, func(c lax[container]) bool {
-		plain := c.Value.plain()
+	return slices.ContainsFunc(cs, func(c corev1.Container) bool {
+		plain := access.WithProbes(&c)
 		plain.PodNames = names
 		return is(plain)
 	})
@@ -116,14 +118,13 @@ func (o *podObject) hasContainer(is func(etcd.Container) bool) bool {
 	if !ofSet {
 		workload = o.Metadata.controller().Name
 	}
-	return anyContainer(o.Spec.Value.Containers.Value, workload, o.Metadata.Labels.Value, is)
+	return anyContainer(o.Spec.Value.Containers, workload, o.Metadata.Labels.Value, is)
 }
 
 // isDiscoverable reports whether discovery treats a StatefulSet as an etcd cluster. The StatefulSets of etcd-druid are normally found through
 // their Etcds, and are discovered only in files, which can lack the Etcds.
 func (s *Set) isDiscoverable(set *statefulSetObject) bool {
-	spec := set.Spec.Value
-	return anyContainer(spec.Template.Value.Spec.Value.Containers.Value, set.Metadata.Name.Value, spec.Selector.Value.MatchLabels.Value, etcd.Container.IsMember) &&
+	return anyContainer(set.Spec.Value.Template.Spec.Containers, set.Metadata.Name.Value, set.selector(), etcd.Container.IsMember) &&
 		(s.at.IsZero() || set.Metadata.controller().Kind != string(model.KindEtcd))
 }
 
@@ -187,7 +188,7 @@ func (b *builder) addUnmanagedPod(p *podObject, peers []string) {
 	switch {
 	case p.isStatic():
 		runs, by = model.StaticPods, ""
-		name, ok := strings.CutSuffix(p.Metadata.Name.Value, "-"+cmp.Or(p.Spec.Value.NodeName.Value, owner.Name)) // The kubelet appends the node's name.
+		name, ok := strings.CutSuffix(p.Metadata.Name.Value, "-"+cmp.Or(p.Spec.Value.NodeName, owner.Name)) // The kubelet appends the node's name.
 		if key.Name = name; !ok {
 			key.Name = "etcd"
 		}
@@ -222,7 +223,7 @@ func commonName(members []string) string {
 // unmanagedWorkload derives the settings of a cluster without a workload from the first pod.
 func (c *cluster) unmanagedWorkload() {
 	like := &statefulSetObject{}
-	like.Spec.Value.Template.Value.Spec = c.pods[0].Spec
+	like.Spec.Value.Template.Spec = c.pods[0].Spec.Value
 	c.Access, c.PeerTLSWanted = like.access(), like.peerTLS()
 	c.Distribution = c.pods[0].distribution()
 }

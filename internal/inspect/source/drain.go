@@ -64,9 +64,9 @@ func (s *Set) Strangers(node string, clusters []model.Cluster) ([]Stranger, erro
 	}
 	for i := range pods {
 		p := &pods[i]
-		phase := p.Status.Value.Phase.Value
+		phase := p.Status.Value.Phase
 		ended := phase == "Succeeded" || phase == "Failed" || p.Metadata.controller().Kind == "Job"
-		if p.Spec.Value.NodeName.Value != node || known[p.Metadata.key()] || ended || !p.hasContainer(etcd.Container.MayBeMember) {
+		if p.Spec.Value.NodeName != node || known[p.Metadata.key()] || ended || !p.hasContainer(etcd.Container.MayBeMember) {
 			continue
 		}
 		set, _ := podSet(p)

@@ -39,8 +39,8 @@ func (o *podObject) isPodOf(namespace, cronJob string) bool {
 // logsOfFailure returns the logs of the containers whose last run has failed. A Job with restartPolicy OnFailure keeps its pod.
 func (o *podObject) logsOfFailure() (all []LogOf) {
 	st := o.Status.Value
-	for _, status := range slices.Concat(st.InitContainerStatuses.Value, st.ContainerStatuses.Value) {
-		if c := status.Value.withState(model.Container{}); c.Last.ExitCode != 0 {
+	for _, status := range slices.Concat(st.InitContainerStatuses, st.ContainerStatuses) {
+		if c := withState(model.Container{}, status); c.Last.ExitCode != 0 {
 			all = append(all, LogOf{o.Metadata.Namespace.Value, o.Metadata.Name.Value, c.Name, c.State == "Running"})
 		}
 	}

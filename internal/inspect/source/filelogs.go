@@ -131,8 +131,8 @@ func (f *fileSink) podIndex() *podIndex {
 	for i := range f.set.pods {
 		p := &f.set.pods[i]
 		var containers []string
-		for _, c := range slices.Concat(p.Spec.Value.Containers.Value, p.Spec.Value.InitContainers.Value) {
-			containers = append(containers, c.Value.Name.Value)
+		for _, c := range slices.Concat(p.Spec.Value.Containers, p.Spec.Value.InitContainers) {
+			containers = append(containers, c.Name)
 		}
 		set, _ := podSet(p)
 		x.add(p.Metadata.Namespace.Value, p.Metadata.Name.Value, p.pod(), slices.Contains(f.Names, set) || p.hasContainer(etcd.Container.MayBeMember), containers...)

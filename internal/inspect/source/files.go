@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/dump"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/etcdfiles"
@@ -157,8 +159,8 @@ func (f *fileSink) isOther(t dump.Type, raw []byte) bool {
 		return !f.hasSign(raw)
 	case "Pod":
 		var p struct {
-			Metadata objectMeta   `json:"metadata"`
-			Spec     lax[podSpec] `json:"spec"`
+			Metadata objectMeta              `json:"metadata"`
+			Spec     lenient[corev1.PodSpec] `json:"spec"`
 		}
 		return !f.hasSign(raw) || (json.Unmarshal(raw, &p) == nil && !f.concernsEtcd(&podObject{Metadata: p.Metadata, Spec: p.Spec}))
 	default:
@@ -170,7 +172,7 @@ func (f *fileSink) isOther(t dump.Type, raw []byte) bool {
 func (f *fileSink) concernsEtcd(p *podObject) bool {
 	isOfControlPlane := p.isStatic() || p.isOwnAPIServer()
 	return f.isNamed(p.Metadata.Name.Value) || isOfControlPlane ||
-		slices.ContainsFunc(p.Spec.Value.Volumes.Value, func(v lax[podVolume]) bool { return f.isNamed(v.Value.Claim.Value.Name.Value) }) ||
+		slices.ContainsFunc(p.Spec.Value.Volumes, func(v corev1.Volume) bool { return f.isNamed(claimOf(v)) }) ||
 		p.hasContainer(func(c etcd.Container) bool {
 			return f.isNamed(c.Name+" "+c.Image+" "+strings.Join(c.Command[:min(1, len(c.Command))], "")) || c.MayBeMember()
 		})

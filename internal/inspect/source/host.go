@@ -4,6 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -11,9 +15,9 @@ import (
 
 // files adds the locations of etcd's files. For a static pod, the settings that a manual repair needs are added too.
 func (o *podObject) files(p *model.Pod, settings podspec.Settings) {
-	volumes := o.Spec.Value.Volumes.Value
+	volumes := o.Spec.Value.Volumes
 	if log, known := settings.LogVolume(); known {
-		p.LogOffClaim = !slices.ContainsFunc(volumes, func(v lax[podVolume]) bool { return v.Value.Name.Value == log && v.Value.Claim.OK })
+		p.LogOffClaim = !slices.ContainsFunc(volumes, func(v corev1.Volume) bool { return v.Name == log && v.PersistentVolumeClaim != nil })
 	}
 	if !o.isStatic() {
 		return
@@ -30,21 +34,21 @@ func (o *podObject) files(p *model.Pod, settings podspec.Settings) {
 	}
 	paths := map[string]string{}
 	for _, v := range volumes {
-		paths[v.Value.Name.Value] = v.Value.HostPath.Value.Path
+		paths[v.Name] = ptr.Deref(v.HostPath, corev1.HostPathVolumeSource{}).Path
 	}
 	p.Host.DataDir, p.Host.WALDir = settings.OnHost(paths)
 }
 
 // distribution returns the Kubernetes distribution that wrote a static pod's manifest, or an empty string if unknown.
 func (o *podObject) distribution() string {
-	runs, _ := etcdContainer(o.Spec.Value.Containers.Value)
-	switch d := distribution.ByPath(strings.Join(slices.Concat(runs.Command.Value, runs.Args.Value), " ")); {
+	runs, _ := access.EtcdContainer(o.Spec.Value.Containers)
+	switch d := distribution.ByPath(strings.Join(slices.Concat(runs.Command, runs.Args), " ")); {
 	case !o.isStatic():
 	case o.Metadata.Namespace.Value == "openshift-etcd":
 		return distribution.OpenShift.Name
 	case d != nil:
 		return d.Name
-	case strings.Contains(runs.Image.Value, "rancher/hardened-etcd"):
+	case strings.Contains(runs.Image, "rancher/hardened-etcd"):
 		return distribution.RKE2.Name
 	case o.Metadata.Annotations.Value["kubeadm.kubernetes.io/etcd.advertise-client-urls"] != "":
 		return distribution.Kubeadm.Name

@@ -29,8 +29,8 @@ func (b *builder) index() {
 	b.mounted = map[string]bool{}
 	for i := range b.pods {
 		p := &b.pods[i]
-		for _, v := range p.Spec.Value.Volumes.Value {
-			b.mounted[p.Metadata.Namespace.Value+"/"+v.Value.Claim.Value.Name.Value] = true
+		for _, v := range p.Spec.Value.Volumes {
+			b.mounted[p.Metadata.Namespace.Value+"/"+claimOf(v)] = true
 		}
 		if set, ok := podSet(p); ok {
 			key := p.Metadata.Namespace.Value + "/" + set

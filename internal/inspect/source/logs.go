@@ -73,8 +73,8 @@ func compareLogs(a, b model.Log) int {
 
 // logsOfCompletedInit returns the logs of the init containers that have succeeded.
 func (o *podObject) logsOfCompletedInit() (all []LogOf) {
-	for _, status := range o.Status.Value.InitContainerStatuses.Value {
-		if c := status.Value.withState(model.Container{}); c.State == "Terminated" && c.Last.ExitCode == 0 {
+	for _, status := range o.Status.Value.InitContainerStatuses {
+		if c := withState(model.Container{}, status); c.State == "Terminated" && c.Last.ExitCode == 0 {
 			all = append(all, LogOf{Namespace: o.Metadata.Namespace.Value, Pod: o.Metadata.Name.Value, Container: c.Name})
 		}
 	}
@@ -95,8 +95,8 @@ func (o *podObject) logsOfTrouble(now time.Time) []LogOf {
 		return nil
 	}
 	var all []LogOf
-	for _, status := range slices.Concat(st.InitContainerStatuses.Value, st.ContainerStatuses.Value) {
-		c := status.Value.withState(model.Container{})
+	for _, status := range slices.Concat(st.InitContainerStatuses, st.ContainerStatuses) {
+		c := withState(model.Container{}, status)
 		of := LogOf{Namespace: o.Metadata.Namespace.Value, Pod: o.Metadata.Name.Value, Container: c.Name}
 		if c.State == "Terminated" && c.Last.ExitCode == 0 && c.Name != p.Etcd.Name {
 			continue // an init container that has succeeded

@@ -6,19 +6,17 @@ import (
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 type nodeObject struct {
-	Metadata objectMeta `json:"metadata"`
-	Spec     lax[struct {
-		Unschedulable lax[bool] `json:"unschedulable"`
-		Taints        lax[[]lax[struct {
-			Key    lax[string]  `json:"key"`
-			Effect lax[string]  `json:"effect"`
-			Added  lax[instant] `json:"timeAdded"`
-		}]] `json:"taints"`
-	}] `json:"spec"`
+	Metadata objectMeta               `json:"metadata"`
+	Spec     lenient[corev1.NodeSpec] `json:"spec"`
+	// Status is not a corev1.NodeStatus, whose long list of images would stay in memory.
 	Status lax[struct {
 		Conditions lax[[]lax[condition]] `json:"conditions"`
 		Addresses  lax[[]struct {
@@ -55,7 +53,7 @@ var troubleWords = []string{"Pressure", "Unavailable", "Deadlock", "Readonly", "
 func (o *nodeObject) node() model.Node {
 	n := model.Node{
 		Name: o.Metadata.Name.Value, Zone: o.Metadata.Labels.Value[labelZone],
-		Leaving: o.Spec.Value.Unschedulable.Value || o.Metadata.DeletionTimestamp.OK,
+		Leaving: o.Spec.Value.Unschedulable || o.Metadata.DeletionTimestamp.OK,
 	}
 	for _, l := range o.Status.Value.Conditions.Value {
 		c := l.Value.model()
@@ -72,13 +70,13 @@ func (o *nodeObject) node() model.Node {
 		}
 	}
 	var taints []string
-	for _, t := range o.Spec.Value.Taints.Value {
-		key := t.Value.Key.Value
+	for _, t := range o.Spec.Value.Taints {
+		key := t.Key
 		n.OutOfService = n.OutOfService || key == "node.kubernetes.io/out-of-service"
 		switch {
 		case slices.Contains(leavingTaints, key):
-			n.Leaving, n.LeavingSince = true, time.Time(t.Value.Added.Value)
-		case t.Value.Effect.Value != "PreferNoSchedule":
+			n.Leaving, n.LeavingSince = true, ptr.Deref(t.TimeAdded, metav1.Time{}).Time
+		case t.Effect != "PreferNoSchedule":
 			taints = append(taints, key)
 		}
 	}
@@ -166,7 +164,7 @@ func (b *builder) surroundings(c *cluster) {
 	}
 	for i := range b.nodes {
 		name := b.nodes[i].Metadata.Name.Value
-		if b.nodes[i].hasRole(roles...) && !slices.ContainsFunc(c.pods, func(p *podObject) bool { return p.Spec.Value.NodeName.Value == name }) {
+		if b.nodes[i].hasRole(roles...) && !slices.ContainsFunc(c.pods, func(p *podObject) bool { return p.Spec.Value.NodeName == name }) {
 			c.PodlessNodes = append(c.PodlessNodes, name)
 		}
 	}

@@ -49,7 +49,7 @@ func TestTwoDumps(t *testing.T) {
 				if want := "v2 2 v2 2 2"; got != want {
 					t.Errorf("got %s, want %s", got, want)
 				}
-				if len(s.claims) != 1 || s.claims[0].Spec.Value.StorageClassName.Value != "v2" {
+				if len(s.claims) != 1 || s.claims[0].claim().StorageClass != "v2" {
 					t.Errorf("got claims %+v", s.claims)
 				}
 				for _, kind := range []string{"EtcdMember ns/main-0", "StatefulSet ns/main", "Pod ns/main-0", "PersistentVolumeClaim ns/data-main-0", "Etcd ns/other", "Lease ns/etcdmember-main-0"} {

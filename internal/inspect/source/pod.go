@@ -7,91 +7,70 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 type podObject struct {
-	Metadata objectMeta   `json:"metadata"`
-	Spec     lax[podSpec] `json:"spec"`
-	Status   lax[struct {
-		Phase                 lax[string]                `json:"phase"`
-		Reason                lax[string]                `json:"reason"`
-		Message               lax[string]                `json:"message"`
-		Conditions            lax[[]lax[condition]]      `json:"conditions"`
-		ContainerStatuses     lax[[]lax[containerState]] `json:"containerStatuses"`
-		InitContainerStatuses lax[[]lax[containerState]] `json:"initContainerStatuses"`
-	}] `json:"status"`
+	Metadata objectMeta                `json:"metadata"`
+	Spec     lenient[corev1.PodSpec]   `json:"spec"`
+	Status   lenient[corev1.PodStatus] `json:"status"`
 }
 
-type podSpec struct {
-	NodeName       lax[string]           `json:"nodeName"`
-	Subdomain      lax[string]           `json:"subdomain"`
-	InitContainers lax[[]lax[container]] `json:"initContainers"`
-	Containers     lax[[]lax[container]] `json:"containers"`
-	Volumes        lax[[]lax[podVolume]] `json:"volumes"`
-	Security       lax[securityContext]  `json:"securityContext"`
-
-	SchedulingGates lax[[]gate] `json:"schedulingGates"`
-	ReadinessGates  lax[[]gate] `json:"readinessGates"`
+// claimOf returns the name of a volume's PVC, or an empty string for other volumes.
+func claimOf(v corev1.Volume) string {
+	if v.PersistentVolumeClaim == nil {
+		return ""
+	}
+	return v.PersistentVolumeClaim.ClaimName
 }
 
-type podVolume struct {
-	Name  lax[string] `json:"name"`
-	Claim lax[struct {
-		Name lax[string] `json:"claimName"`
-	}] `json:"persistentVolumeClaim"`
-	EmptyDir  lax[struct{}]                      `json:"emptyDir"`
-	ConfigMap lax[*corev1.ConfigMapVolumeSource] `json:"configMap"`
-	HostPath  lax[corev1.HostPathVolumeSource]   `json:"hostPath"`
-	Secret    lax[*corev1.SecretVolumeSource]    `json:"secret"`
-	Projected lax[*corev1.ProjectedVolumeSource] `json:"projected"`
-}
-
-// container returns the container or init container with the given name.
-func (s podSpec) container(name string) container {
-	for _, c := range slices.Concat(s.Containers.Value, s.InitContainers.Value) {
-		if c.Value.Name.Value == name {
-			return c.Value
+// container returns the container or init container that a status is about, with that status.
+func (o *podObject) container(status corev1.ContainerStatus) model.Container {
+	for _, c := range slices.Concat(o.Spec.Value.Containers, o.Spec.Value.InitContainers) {
+		if c.Name == status.Name {
+			return withState(specifiedContainer(&c), status)
 		}
 	}
-	return container{}
+	return withState(model.Container{}, status)
 }
 
 // isManifest reports whether the object is only a manifest, which says nothing about a running pod.
 func (o *podObject) isManifest() bool {
 	st := o.Status.Value
-	noStatus := !st.Phase.OK && !st.Conditions.OK && !st.ContainerStatuses.OK
+	noStatus := st.Phase == "" && st.Conditions == nil && st.ContainerStatuses == nil
 	meta := o.Metadata
 	meta.UID.Value, meta.CreationTimestamp.OK = "", false // RKE2's manifests have a UID, and an exported manifest keeps the creation time.
-	return !meta.isStored() && o.Spec.Value.Containers.OK && !o.Spec.Value.NodeName.OK && noStatus
+	return !meta.isStored() && o.Spec.Value.Containers != nil && o.Spec.Value.NodeName == "" && noStatus
 }
 
 func (o *podObject) pod() model.Pod {
 	st := o.Status.Value
 	p := model.Pod{
-		UID: o.Metadata.UID.Value, Phase: st.Phase.Value, Reason: st.Reason.Value, Message: st.Message.Value,
-		Node: o.Spec.Value.NodeName.Value, Created: time.Time(o.Metadata.CreationTimestamp.Value),
+		UID: o.Metadata.UID.Value, Phase: string(st.Phase), Reason: st.Reason, Message: st.Message,
+		Node: o.Spec.Value.NodeName, Created: time.Time(o.Metadata.CreationTimestamp.Value),
 		Deleting:     time.Time(o.Metadata.DeletionTimestamp.Value),
 		RevisionHash: o.Metadata.Labels.Value["controller-revision-hash"],
 		OwnerUID:     o.Metadata.controller().UID,
 	}
-	for _, c := range st.Conditions.Value {
-		switch c.Value.Type {
+	for _, c := range st.Conditions {
+		switch c.Type {
 		case "Ready":
-			p.Ready, p.ReadyReason, p.ReadySince = c.Value.Status, c.Value.Reason.Value, time.Time(c.Value.LastTransitionTime.Value)
+			p.Ready, p.ReadyReason, p.ReadySince = string(c.Status), c.Reason, c.LastTransitionTime.Time
 		case "ContainersReady":
-			p.ContainersReady = c.Value.Status
+			p.ContainersReady = string(c.Status)
 		case "DisruptionTarget":
-			if c.Value.Status == "True" && p.Reason == "" && (p.Phase == "Succeeded" || p.Phase == "Failed") {
-				p.Reason, p.Message = c.Value.Reason.Value, c.Value.Message.Value
+			if c.Status == "True" && p.Reason == "" && (p.Phase == "Succeeded" || p.Phase == "Failed") {
+				p.Reason, p.Message = c.Reason, c.Message
 			}
 		case "PodScheduled":
-			if c.Value.Status == "False" && p.Reason == "" {
-				p.Reason, p.Message = c.Value.Reason.Value, c.Value.Message.Value
+			if c.Status == "False" && p.Reason == "" {
+				p.Reason, p.Message = c.Reason, c.Message
 			}
 		}
 	}
@@ -108,63 +87,64 @@ func (o *podObject) pod() model.Pod {
 // containers adds the states of the containers.
 func (o *podObject) containers(p *model.Pod) {
 	spec, st := o.Spec.Value, o.Status.Value
-	state := func(c lax[containerState]) model.Container {
-		m := c.Value.withState(spec.container(c.Value.Name.Value).model())
-		m.User = cmp.Or(m.User, int64(spec.Security.Value.User.Value))
+	security := ptr.Deref(spec.SecurityContext, corev1.PodSecurityContext{})
+	state := func(c corev1.ContainerStatus) model.Container {
+		m := o.container(c)
+		m.User = cmp.Or(m.User, ptr.Deref(security.RunAsUser, 0))
 		return m
 	}
-	p.FSGroup = int64(spec.Security.Value.FSGroup.Value)
-	for _, c := range slices.Concat(spec.Containers.Value, spec.InitContainers.Value) {
-		p.Images = strings.TrimSpace(p.Images + " " + c.Value.Image.Value)
-		for _, mount := range c.Value.VolumeMounts.Value {
-			if slices.ContainsFunc(spec.Volumes.Value, func(v lax[podVolume]) bool { return v.Value.Claim.OK && v.Value.Name.Value == mount.Value.Name.Value }) {
-				p.ClaimMounts = strings.TrimSpace(p.ClaimMounts + " " + mount.Value.MountPath.Value)
+	p.FSGroup = ptr.Deref(security.FSGroup, 0)
+	for _, c := range slices.Concat(spec.Containers, spec.InitContainers) {
+		p.Images = strings.TrimSpace(p.Images + " " + c.Image)
+		for _, mount := range c.VolumeMounts {
+			if slices.ContainsFunc(spec.Volumes, func(v corev1.Volume) bool { return v.PersistentVolumeClaim != nil && v.Name == mount.Name }) {
+				p.ClaimMounts = strings.TrimSpace(p.ClaimMounts + " " + mount.MountPath)
 			}
 		}
 	}
-	for _, c := range st.InitContainerStatuses.Value {
+	for _, c := range st.InitContainerStatuses {
 		if last := state(c); !last.Ready && (last.State != "Terminated" || last.Last.ExitCode != 0) {
 			p.Init = last
 			break // Later init containers have not started yet.
 		}
 	}
-	runs, ok := etcdContainer(spec.Containers.Value)
+	runs, ok := access.EtcdContainer(spec.Containers)
 	if ok {
-		p.NoAgent = !slices.ContainsFunc(slices.Concat(spec.Containers.Value, spec.InitContainers.Value), func(c lax[container]) bool {
-			return etcd.Container{Name: c.Value.Name.Value, Image: c.Value.Image.Value, Command: c.Value.Command.Value, Args: c.Value.Args.Value}.MayRunAgent()
+		p.NoAgent = !slices.ContainsFunc(slices.Concat(spec.Containers, spec.InitContainers), func(c corev1.Container) bool {
+			return etcd.Container{Name: c.Name, Image: c.Image, Command: c.Command, Args: c.Args}.MayRunAgent()
 		})
-		p.Etcd, p.ReadsWhenReady = runs.model(), runs.Readiness.Value.needsQuorum()
-		settings := runs.settings(nil)
-		p.EmptyDir, p.Etcd.NeverCompacts = o.hasDataOnEmptyDir(runs, settings), runs.isCompactionDisabled(settings)
+		p.Etcd, p.ReadsWhenReady = specifiedContainer(runs), needsQuorum(runs.ReadinessProbe)
+		settings := access.Settings(nil, runs)
+		p.EmptyDir, p.Etcd.NeverCompacts = o.hasDataOnEmptyDir(runs, settings), isCompactionDisabled(runs, settings)
 		p.Etcd.ErasesData = settings.ErasesData
 		o.shape(p, runs, settings)
 		o.files(p, settings)
 	}
-	for _, c := range st.ContainerStatuses.Value {
+	for _, c := range st.ContainerStatuses {
 		switch {
-		case ok && c.Value.Name.Value == p.Etcd.Name:
+		case ok && c.Name == p.Etcd.Name:
 			specified := p.Etcd
 			p.Etcd = state(c)
 			p.Etcd.NeverCompacts, p.Etcd.ErasesData = specified.NeverCompacts, specified.ErasesData
-		case !c.Value.Ready.Value && p.Other.Name == "":
+		case !c.Ready && p.Other.Name == "":
 			p.Other = state(c)
 		}
 	}
 }
 
-// hasDataOnEmptyDir reports whether the etcd container keeps its data on an hasDataOnEmptyDir.
-func (o *podObject) hasDataOnEmptyDir(runs container, settings podspec.Settings) bool {
+// hasDataOnEmptyDir reports whether the etcd container keeps its data on an emptyDir.
+func (o *podObject) hasDataOnEmptyDir(runs *corev1.Container, settings podspec.Settings) bool {
 	mounted := map[string]bool{}
-	for _, m := range runs.VolumeMounts.Value {
-		mounted[m.Value.Name.Value] = true
+	for _, m := range runs.VolumeMounts {
+		mounted[m.Name] = true
 	}
 	var volumes []string
-	for _, v := range o.Spec.Value.Volumes.Value {
-		switch name := v.Value.Name.Value; {
+	for _, v := range o.Spec.Value.Volumes {
+		switch name := v.Name; {
 		case !mounted[name]:
-		case v.Value.HostPath.OK || v.Value.Claim.OK:
+		case v.HostPath != nil || v.PersistentVolumeClaim != nil:
 			return false
-		case v.Value.EmptyDir.OK:
+		case v.EmptyDir != nil:
 			volumes = append(volumes, name)
 		}
 	}
@@ -179,19 +159,19 @@ type podClaim struct{ volume, claim string }
 // whole pod are returned. If etcd uses PVCs from the StatefulSet's templates, other PVCs are excluded, because all pods share them
 // (spec.volumes of an Etcd).
 func (o *podObject) usedClaims() []podClaim {
-	c, _ := etcdContainer(o.Spec.Value.Containers.Value)
+	c, _ := access.EtcdContainer(o.Spec.Value.Containers)
 	claims := map[string]string{}
 	var volumes, made []string
-	for _, v := range o.Spec.Value.Volumes.Value {
-		if claim := v.Value.Claim.Value.Name.Value; claim != "" {
-			volumes = append(volumes, v.Value.Name.Value)
-			claims[v.Value.Name.Value] = claim
-			if claim == model.ClaimName(v.Value.Name.Value, o.Metadata.Name.Value) {
-				made = append(made, v.Value.Name.Value)
+	for _, v := range o.Spec.Value.Volumes {
+		if claim := claimOf(v); claim != "" {
+			volumes = append(volumes, v.Name)
+			claims[v.Name] = claim
+			if claim == model.ClaimName(v.Name, o.Metadata.Name.Value) {
+				made = append(made, v.Name)
 			}
 		}
 	}
-	settings := c.settings(nil)
+	settings := access.Settings(nil, c)
 	names := settings.UsedVolumes(made)
 	if len(names) == 0 {
 		names = settings.UsedVolumes(volumes)

@@ -333,8 +333,8 @@ func (s *Set) needPods(o ReadOptions) map[model.Key]string {
 
 // podSelector selects a cluster's pods.
 func (b *builder) podSelector(key model.Key, set *statefulSetObject) string {
-	if set != nil && len(set.Spec.Value.Selector.Value.MatchLabels.Value) > 0 {
-		return labels.SelectorFromSet(set.Spec.Value.Selector.Value.MatchLabels.Value).String()
+	if set != nil && len(set.selector()) > 0 {
+		return labels.SelectorFromSet(set.selector()).String()
 	}
 	if key.Kind != model.KindEtcd {
 		return ""

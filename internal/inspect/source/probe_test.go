@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -22,9 +24,9 @@ func TestProbeReads(t *testing.T) {
 		`{"exec": 7}`:                                                              false,
 		`null`:                                                                     false,
 	} {
-		var p lax[probe]
-		if err := json.Unmarshal([]byte(text), &p); err != nil || p.Value.needsQuorum() != want {
-			t.Errorf("%s: %t, %v", text, p.Value.needsQuorum(), err)
+		var p lenient[corev1.Probe]
+		if err := json.Unmarshal([]byte(text), &p); err != nil || needsQuorum(&p.Value) != want {
+			t.Errorf("%s: %t, %v", text, needsQuorum(&p.Value), err)
 		}
 	}
 }
@@ -48,9 +50,9 @@ func TestProbeOnAlarm(t *testing.T) {
 		`{"httpGet": 7}`:                                                      "",
 		`null`:                                                                "",
 	} {
-		var p lax[probe]
-		if err := json.Unmarshal([]byte(text), &p); err != nil || p.Value.onAlarm() != want {
-			t.Errorf("%s: %q, %v", text, p.Value.onAlarm(), err)
+		var p lenient[corev1.Probe]
+		if err := json.Unmarshal([]byte(text), &p); err != nil || onAlarm(&p.Value) != want {
+			t.Errorf("%s: %q, %v", text, onAlarm(&p.Value), err)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -84,12 +85,12 @@ func (o *podObject) isOwnAPIServer() bool {
 func (b *builder) hasReadyAPIServer(c *cluster) bool {
 	for i := range b.pods {
 		o := &b.pods[i]
-		isBesideMember := slices.ContainsFunc(c.pods, func(p *podObject) bool { return p.Spec.Value.NodeName.Value == o.Spec.Value.NodeName.Value })
+		isBesideMember := slices.ContainsFunc(c.pods, func(p *podObject) bool { return p.Spec.Value.NodeName == o.Spec.Value.NodeName })
 		if !o.isOwnAPIServer() || !isBesideMember || o.pod().Ready != "True" {
 			continue
 		}
-		for _, l := range o.Spec.Value.Containers.Value {
-			if servers := l.Value.plain().FlagAnywhere("etcd-servers"); servers == "https://127.0.0.1:2379" || servers == "https://localhost:2379" {
+		for _, c := range o.Spec.Value.Containers {
+			if servers := etcd.ContainerOf(&c).FlagAnywhere("etcd-servers"); servers == "https://127.0.0.1:2379" || servers == "https://localhost:2379" {
 				return true
 			}
 		}

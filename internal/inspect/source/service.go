@@ -9,6 +9,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
 )
 
 // services has what is known about Services. Each entry is NAMESPACE/NAME.
@@ -92,12 +94,12 @@ func (s *Set) lacksService(namespace, name string) bool {
 // peerService returns the Service from which the pod has the name in its peer URL. It returns an empty string if there is none, or if the
 // flags do not show the URL.
 func (o *podObject) peerService() string {
-	name := o.Spec.Value.Subdomain.Value
+	name := o.Spec.Value.Subdomain
 	if name == "" {
 		return ""
 	}
-	for _, c := range o.Spec.Value.Containers.Value {
-		urls := c.Value.settings(nil).Flags.Get("initial-advertise-peer-urls")
+	for _, c := range o.Spec.Value.Containers {
+		urls := access.Settings(nil, &c).Flags.Get("initial-advertise-peer-urls")
 		if strings.Contains(urls, "."+name+".") || strings.Contains(urls, "."+name+":") {
 			return name
 		}
@@ -108,7 +110,7 @@ func (o *podObject) peerService() string {
 // service reads the Service of a StatefulSet that has pods which are not ready.
 func (r *causeReading) service(ctx context.Context, o *statefulSetObject) {
 	if st := o.Status.Value; st.ReadyReplicas.Value < st.Replicas.Value && r.set.isDiscoverable(o) {
-		r.readService(ctx, o.Metadata.Namespace.Value, o.Spec.Value.ServiceName.Value)
+		r.readService(ctx, o.Metadata.Namespace.Value, o.Spec.Value.ServiceName)
 	}
 }
 

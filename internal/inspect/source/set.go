@@ -26,7 +26,7 @@ type Set struct {
 	events       []eventObject
 	budgets      []budgetObject
 	cronJobs     []cronJobObject
-	snapshotPods []snapshotPodObject
+	snapshotPods []podObject
 	services     services
 	// loggedRefusals are the refused updates of StatefulSets that saved logs report.
 	loggedRefusals []refusedUpdate

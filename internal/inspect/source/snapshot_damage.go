@@ -14,39 +14,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// snapshotPodObject is the pod of a snapshot Job.
-type snapshotPodObject struct {
-	Metadata objectMeta `json:"metadata"`
-	Spec     lax[struct {
-		Containers []struct {
-			Name string   `json:"name"`
-			Args []string `json:"args"`
-		} `json:"containers"`
-		Volumes []struct {
-			Claim struct {
-				Name string `json:"claimName"`
-			} `json:"persistentVolumeClaim"`
-		} `json:"volumes"`
-	}] `json:"spec"`
-	Status lax[struct {
-		Containers []struct {
-			Name  string `json:"name"`
-			State struct {
-				Terminated struct {
-					Message string `json:"message"`
-				} `json:"terminated"`
-			} `json:"state"`
-		} `json:"containerStatuses"`
-	}] `json:"status"`
-}
-
 // snapshotContainer is the name of the container that saves the snapshot. A webhook may have added others.
 const snapshotContainer = "snapshot"
 
 // snapshotSeries identifies the Jobs that save one cluster's snapshots in one place. Each of these Jobs repeats the damage that is left.
 type snapshotSeries struct{ namespace, cluster, claims, directory, bucket string }
 
-func (o *snapshotPodObject) series() snapshotSeries {
+func (o *podObject) snapshotSeries() snapshotSeries {
 	flags := map[string]string{}
 	for _, c := range o.Spec.Value.Containers {
 		for _, arg := range c.Args {
@@ -57,15 +31,15 @@ func (o *snapshotPodObject) series() snapshotSeries {
 	}
 	s := snapshotSeries{namespace: o.Metadata.Namespace.Value, cluster: flags["--cluster"], directory: flags["--to"], bucket: flags["--bucket"]}
 	for _, v := range o.Spec.Value.Volumes {
-		s.claims += v.Claim.Name
+		s.claims += claimOf(v)
 	}
 	return s
 }
 
-// report returns what the pod has reported. The boolean is false if the pod has not ended, or has failed without a report.
-func (o *snapshotPodObject) report() (snapshotreport.Report, bool) {
-	for _, c := range o.Status.Value.Containers {
-		if c.Name == snapshotContainer {
+// snapshotReport returns what the pod of a snapshot Job has reported. The boolean is false if the pod has not ended, or has failed without a report.
+func (o *podObject) snapshotReport() (snapshotreport.Report, bool) {
+	for _, c := range o.Status.Value.ContainerStatuses {
+		if c.Name == snapshotContainer && c.State.Terminated != nil {
 			return snapshotreport.Parse(c.State.Terminated.Message)
 		}
 	}
@@ -90,14 +64,14 @@ func (c *Server) readSnapshotPods(ctx context.Context, s *Set, options ReadOptio
 
 // snapshotDamage adds the damage that the newest Job of each series has reported.
 func (b *builder) snapshotDamage() {
-	newestFirst := slices.SortedStableFunc(slices.Values(b.snapshotPods), func(x, y snapshotPodObject) int {
+	newestFirst := slices.SortedStableFunc(slices.Values(b.snapshotPods), func(x, y podObject) int {
 		return time.Time(y.Metadata.CreationTimestamp.Value).Compare(time.Time(x.Metadata.CreationTimestamp.Value))
 	})
 	seen := map[snapshotSeries]bool{}
 	for i := range newestFirst {
 		o := &newestFirst[i]
-		series := o.series()
-		report, has := o.report()
+		series := o.snapshotSeries()
+		report, has := o.snapshotReport()
 		c := b.clusters[b.resolve(model.Key{Namespace: series.namespace, Kind: model.KindStatefulSet, Name: series.cluster})]
 		if !has || seen[series] || c == nil {
 			continue

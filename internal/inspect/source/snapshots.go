@@ -1,11 +1,15 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -19,53 +23,21 @@ const (
 
 // cronJobObject is a CronJob that may save the snapshots of a cluster.
 type cronJobObject struct {
-	Metadata objectMeta `json:"metadata"`
-	Spec     lax[struct {
-		Schedule    lax[string] `json:"schedule"`
-		TimeZone    lax[string] `json:"timeZone"`
-		Suspend     lax[bool]   `json:"suspend"`
-		JobTemplate lax[struct {
-			Spec lax[struct {
-				Template lax[struct {
-					Spec lax[struct {
-						Containers     lax[[]lax[jobContainer]] `json:"containers"`
-						InitContainers lax[[]lax[jobContainer]] `json:"initContainers"`
-						Volumes        lax[[]lax[struct {
-							Claim lax[struct {
-								ClaimName lax[string] `json:"claimName"`
-							}] `json:"persistentVolumeClaim"`
-						}]] `json:"volumes"`
-					}] `json:"spec"`
-				}] `json:"template"`
-			}] `json:"spec"`
-		}] `json:"jobTemplate"`
-	}] `json:"spec"`
-	Status lax[struct {
+	Metadata objectMeta                   `json:"metadata"`
+	Spec     lenient[batchv1.CronJobSpec] `json:"spec"`
+	Status   lax[struct {
 		LastSuccessfulTime lax[instant] `json:"lastSuccessfulTime"`
 	}] `json:"status"`
 }
 
-// jobContainer is a container of a CronJob's pods.
-type jobContainer struct {
-	Name    lax[string]   `json:"name"`
-	Image   lax[string]   `json:"image"`
-	Command lax[[]string] `json:"command"`
-	Args    lax[[]string] `json:"args"`
-	Env     lax[[]struct {
-		Name  lax[string] `json:"name"`
-		Value lax[string] `json:"value"`
-	}] `json:"env"`
-}
-
 // mentionsEtcd reports whether a container of the CronJob has a sign of etcd. Another application of the same release often has the cluster's name.
 func (o *cronJobObject) mentionsEtcd() bool {
-	pod := o.Spec.Value.JobTemplate.Value.Spec.Value.Template.Value.Spec.Value
+	pod := o.Spec.Value.JobTemplate.Spec.Template.Spec
 	var words []string
-	for _, container := range slices.Concat(pod.InitContainers.Value, pod.Containers.Value) {
-		c := container.Value
-		words = slices.Concat(words, []string{c.Name.Value, c.Image.Value}, c.Command.Value, c.Args.Value)
-		for _, v := range c.Env.Value {
-			words = append(words, v.Name.Value, v.Value.Value)
+	for _, c := range slices.Concat(pod.InitContainers, pod.Containers) {
+		words = slices.Concat(words, []string{c.Name, c.Image}, c.Command, c.Args)
+		for _, v := range c.Env {
+			words = append(words, v.Name, v.Value)
 		}
 	}
 	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(strings.ToLower(word), "etcd") })
@@ -83,16 +55,14 @@ var bucketArg = regexp.MustCompile(`^--bucket=(s3://[\w./=+@-]+)$`)
 func (o *cronJobObject) schedule() model.SnapshotSchedule {
 	spec := o.Spec.Value
 	s := model.SnapshotSchedule{
-		CronJob: o.Metadata.Name.Value, Cron: spec.Schedule.Value, Suspended: spec.Suspend.Value,
+		CronJob: o.Metadata.Name.Value, Cron: spec.Schedule, Suspended: ptr.Deref(spec.Suspend, false),
 		Created: time.Time(o.Metadata.CreationTimestamp.Value), Last: time.Time(o.Status.Value.LastSuccessfulTime.Value),
 	}
-	for _, v := range spec.JobTemplate.Value.Spec.Value.Template.Value.Spec.Value.Volumes.Value {
-		if name := v.Value.Claim.Value.ClaimName.Value; name != "" {
-			s.Claim = name
-		}
+	for _, v := range spec.JobTemplate.Spec.Template.Spec.Volumes {
+		s.Claim = cmp.Or(claimOf(v), s.Claim)
 	}
-	for _, c := range spec.JobTemplate.Value.Spec.Value.Template.Value.Spec.Value.Containers.Value {
-		for _, arg := range c.Value.Args.Value {
+	for _, c := range spec.JobTemplate.Spec.Template.Spec.Containers {
+		for _, arg := range c.Args {
 			if m := bucketArg.FindStringSubmatch(arg); m != nil {
 				s.Bucket = m[1]
 			}
@@ -105,7 +75,7 @@ func (o *cronJobObject) schedule() model.SnapshotSchedule {
 	if since.IsZero() {
 		return s
 	}
-	s.Due, s.Interval, _ = estimate.NextRun(s.Cron, spec.TimeZone.Value, since) // Both stay unknown for an invalid schedule.
+	s.Due, s.Interval, _ = estimate.NextRun(s.Cron, ptr.Deref(spec.TimeZone, ""), since) // Both stay unknown for an invalid schedule.
 	return s
 }
 

@@ -6,6 +6,7 @@ import (
 	"net"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -48,19 +49,19 @@ func (c *Server) ReadSurroundings(ctx context.Context, s *Set, namespace string)
 		if o.isStatic() {
 			nodes(rolePrefix + "control-plane")
 		}
-		if node := o.Spec.Value.NodeName.Value; node != "" {
+		if node := o.Spec.Value.NodeName; node != "" {
 			r.node(ctx, node)
 		}
 		for _, used := range o.usedClaims() {
-			waiting[o.Metadata.Namespace.Value+"/"+used.claim] = o.Status.Value.Phase.Value == "Pending"
+			waiting[o.Metadata.Namespace.Value+"/"+used.claim] = o.Status.Value.Phase == "Pending"
 		}
 	}
 	for i := range s.claims {
 		o := &s.claims[i]
-		at, first := places[o.Spec.Value.VolumeName.Value], o.Metadata.Annotations.Value[annotationSelectedNode]
+		at, first := places[o.Spec.Value.VolumeName], o.Metadata.Annotations.Value[annotationSelectedNode]
 		switch {
 		case !waiting[o.Metadata.key()]:
-		case o.Status.Value.Phase.Value == "Pending":
+		case o.Status.Value.Phase == "Pending":
 			r.warnings(ctx, "PersistentVolumeClaim", o.Metadata)
 		case at.isNode():
 			r.node(ctx, at.values[0])
@@ -107,11 +108,11 @@ func (s *Set) Outside(namespace string) (model.Cluster, bool) {
 		if namespace != "" && p.Metadata.Namespace.Value != namespace {
 			continue
 		}
-		for _, l := range p.Spec.Value.Containers.Value {
-			runs, name := l.Value.plain(), p.Metadata.Name.Value
+		for _, l := range p.Spec.Value.Containers {
+			runs, name := etcd.ContainerOf(&l), p.Metadata.Name.Value
 			urls, prefix := runs.FlagAnywhere("etcd-servers"), "etcd-"
 			c.Outside.Sign = "pod " + name + " uses an external etcd"
-			if l.Value.isProxy() {
+			if isProxy(&l) {
 				urls, prefix = runs.FlagAnywhere("endpoints"), ""
 				c.Outside.Sign = "pod " + name + " is not a member, but a proxy that forwards to an etcd elsewhere"
 			}

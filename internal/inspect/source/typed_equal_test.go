@@ -47,8 +47,8 @@ func fillFields(v reflect.Value, counter *int32) {
 	*counter++
 	n := int64(*counter)
 	for _, special := range []any{
-		metav1.Unix(n, 0), metav1.NewMicroTime(metav1.Unix(n, 0).Time), intstr.FromInt32(*counter), metav1.FieldsV1{}, resource.MustParse("1"),
-		corev1.ResourceList{"memory": resource.MustParse(fmt.Sprint(n)), "storage": resource.MustParse(fmt.Sprint(n, "Ki"))},
+		metav1.Unix(n, 0), metav1.NewMicroTime(metav1.Unix(n, 0).Time), intstr.FromInt32(*counter), metav1.FieldsV1{}, *resource.NewQuantity(1, ""),
+		corev1.ResourceList{"memory": *resource.NewQuantity(n, ""), "storage": *resource.NewQuantity(n<<10, "")},
 	} {
 		if v.Type() == reflect.TypeOf(special) {
 			v.Set(reflect.ValueOf(special))
@@ -85,9 +85,10 @@ func fillFields(v reflect.Value, counter *int32) {
 func listValues(v reflect.Value, path string, values map[string]string) {
 	switch {
 	case v.IsZero(), strings.HasSuffix(path, ".loc"): // The time zone does not matter.
+	case path == ".Spec.StatefulSetSpec.Replicas": // This field is hidden.
 	case v.Kind() == reflect.Pointer:
 		listValues(v.Elem(), path, values)
-	case v.Kind() == reflect.Struct && strings.HasPrefix(v.Type().Name(), "lax["):
+	case v.Kind() == reflect.Struct && (strings.HasPrefix(v.Type().Name(), "lax[") || strings.HasPrefix(v.Type().Name(), "lenient[")):
 		listValues(v.FieldByName("Value"), path, values)
 	case v.Kind() == reflect.Struct:
 		for i := range v.NumField() {

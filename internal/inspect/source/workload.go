@@ -5,6 +5,10 @@ import (
 	"slices"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/utils/ptr"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
@@ -199,7 +203,7 @@ type managedSetFields struct {
 // findOnDelete reports whether a task or the plugin's advice has left OnDelete. A task gives up its ownership of the field, so a manager of
 // the field has set it later.
 func (o *statefulSetObject) findOnDelete() (byTask, byAdvice bool) {
-	if o.Spec.Value.UpdateStrategy.Value.Type.Value != advice.OnDelete {
+	if o.Spec.Value.UpdateStrategy.Type != advice.OnDelete {
 		return false, false
 	}
 	var managers []string
@@ -212,33 +216,9 @@ func (o *statefulSetObject) findOnDelete() (byTask, byAdvice bool) {
 }
 
 type statefulSetObject struct {
-	Metadata statefulSetMeta `json:"metadata"`
-	Spec     lax[struct {
-		Replicas lax[number] `json:"replicas"`
-		Ordinals lax[struct {
-			Start lax[number] `json:"start"`
-		}] `json:"ordinals"`
-		ServiceName         lax[string] `json:"serviceName"`
-		PodManagementPolicy lax[string] `json:"podManagementPolicy"`
-		UpdateStrategy      lax[struct {
-			Type          lax[string] `json:"type"`
-			RollingUpdate lax[struct {
-				Partition      lax[number] `json:"partition"`
-				MaxUnavailable lax[number] `json:"maxUnavailable"`
-			}] `json:"rollingUpdate"`
-		}] `json:"updateStrategy"`
-		Selector lax[struct {
-			MatchLabels lax[map[string]string] `json:"matchLabels"`
-		}] `json:"selector"`
-		Template lax[struct {
-			Spec lax[podSpec] `json:"spec"`
-		}] `json:"template"`
-		VolumeClaimTemplates lax[[]claimTemplate] `json:"volumeClaimTemplates"`
-		ClaimRetention       lax[struct {
-			WhenScaled lax[string] `json:"whenScaled"`
-		}] `json:"persistentVolumeClaimRetentionPolicy"`
-	}] `json:"spec"`
-	Status lax[struct {
+	Metadata statefulSetMeta          `json:"metadata"`
+	Spec     lenient[statefulSetSpec] `json:"spec"`
+	Status   lax[struct {
 		Conditions         lax[[]lax[condition]] `json:"conditions"`
 		ObservedGeneration lax[number]           `json:"observedGeneration"`
 		Replicas           lax[number]           `json:"replicas"`
@@ -251,44 +231,47 @@ type statefulSetObject struct {
 	read *templateSettings
 }
 
-type claimTemplate = lax[struct {
-	Metadata objectMeta `json:"metadata"`
-	Spec     lax[struct {
-		StorageClassName lax[string] `json:"storageClassName"`
-		Resources        lax[struct {
-			Requests lax[struct {
-				Storage lax[size] `json:"storage"`
-			}] `json:"requests"`
-		}] `json:"resources"`
-	}] `json:"spec"`
-}]
+type statefulSetSpec struct {
+	appsv1.StatefulSetSpec
+	// Replicas hides the embedded field, because a missing value has a default, whereas a malformed value is unknown.
+	Replicas lax[number] `json:"replicas"`
+}
+
+// selector returns the labels that the StatefulSet's pods must have.
+func (o *statefulSetObject) selector() map[string]string {
+	if o.Spec.Value.Selector == nil {
+		return nil
+	}
+	return o.Spec.Value.Selector.MatchLabels
+}
 
 func (o *statefulSetObject) set() model.StatefulSet {
 	spec, st := o.Spec.Value, o.Status.Value
 	replicas, _ := o.replicas()
-	runs, _ := etcdContainer(spec.Template.Value.Spec.Value.Containers.Value)
+	runs, _ := access.EtcdContainer(spec.Template.Spec.Containers)
 	owner := o.Metadata.controller()
+	rolling := ptr.Deref(spec.UpdateStrategy.RollingUpdate, appsv1.RollingUpdateStatefulSetStrategy{})
 	set := model.StatefulSet{
 		UID: o.Metadata.UID.Value, Replicas: replicas, ReadyReplicas: int(st.ReadyReplicas.Value),
 		CurrentRevision: st.CurrentRevision.Value, UpdateRevision: st.UpdateRevision.Value,
-		UpdateStrategy: spec.UpdateStrategy.Value.Type.Value, PodManagement: spec.PodManagementPolicy.Value,
+		UpdateStrategy: string(spec.UpdateStrategy.Type), PodManagement: string(spec.PodManagementPolicy),
 		Generation: int64(o.Metadata.Generation.Value), ObservedGeneration: int64(st.ObservedGeneration.Value),
 		Deleting: time.Time(o.Metadata.DeletionTimestamp.Value), Created: time.Time(o.Metadata.CreationTimestamp.Value),
-		Partition:      int(spec.UpdateStrategy.Value.RollingUpdate.Value.Partition.Value),
-		MaxUnavailable: max(1, int(spec.UpdateStrategy.Value.RollingUpdate.Value.MaxUnavailable.Value)),
-		Template:       runs.model(),
+		Partition:      int(ptr.Deref(rolling.Partition, 0)),
+		MaxUnavailable: max(1, intstr.ValueOrDefault(rolling.MaxUnavailable, intstr.FromInt32(1)).IntValue()),
+		Template:       specifiedContainer(runs),
 		Bootstraps:     o.settings().bootstraps,
 		Quota:          o.settings().quota,
-		NoClaims:       len(spec.VolumeClaimTemplates.Value) == 0,
+		NoClaims:       len(spec.VolumeClaimTemplates) == 0,
 	}
 	set.Template.NeverCompacts, set.Template.ErasesData = o.settings().neverCompacts, o.settings().erases
 	set.UnfinishedRestore = o.Metadata.Annotations.Value[v1alpha1.AnnotationUnfinishedRestore]
 	set.StrategyLeft, set.StrategyAdvised = o.findOnDelete()
 	set.ForcesNewCluster = o.settings().forcesNewCluster
 	set.InitialStateUnknown = !set.Bootstraps && !o.settings().isStateExisting
-	if templates := spec.VolumeClaimTemplates.Value; len(templates) == 1 {
-		set.ClaimSize = int64(templates[0].Value.Spec.Value.Resources.Value.Requests.Value.Storage.Value)
-		set.ClaimClass = templates[0].Value.Spec.Value.StorageClassName.Value
+	if templates := spec.VolumeClaimTemplates; len(templates) == 1 {
+		set.ClaimSize = templates[0].Spec.Resources.Requests.Storage().Value()
+		set.ClaimClass = ptr.Deref(templates[0].Spec.StorageClassName, "")
 	}
 	if owner.Name != "" {
 		set.Owner = owner.Kind + "/" + owner.Name
@@ -323,9 +306,9 @@ func (o *statefulSetObject) hasAll(found int) bool {
 // claimTemplates returns the names of the StatefulSet's volume claim templates.
 func (o *statefulSetObject) claimTemplates() []string {
 	var names []string
-	for _, t := range o.Spec.Value.VolumeClaimTemplates.Value {
-		if t.Value.Metadata.Name.OK {
-			names = append(names, t.Value.Metadata.Name.Value)
+	for _, t := range o.Spec.Value.VolumeClaimTemplates {
+		if t.Name != "" {
+			names = append(names, t.Name)
 		}
 	}
 	return names
