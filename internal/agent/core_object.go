@@ -111,12 +111,8 @@ func (f *memberFacts) takeOver(object *v1alpha1.EtcdMember) {
 		published.Action = nil // The action has not started, so its deadline still applies.
 	}
 	// These two fields are inherited from any publisher, because a used permit stays used and the member was in that cluster.
-	if f.known.BootstrapPermitUsed == "" {
-		f.known.BootstrapPermitUsed = published.BootstrapPermitUsed
-	}
-	if f.known.ClusterID == "" {
-		f.known.ClusterID = published.ClusterID
-	}
+	f.known.BootstrapPermitUsed = cmp.Or(f.known.BootstrapPermitUsed, published.BootstrapPermitUsed)
+	f.known.ClusterID = cmp.Or(f.known.ClusterID, published.ClusterID)
 	if published.PublishedBy == nil || published.PublishedBy.Type != v1alpha1.PublisherAgent {
 		if f.known.Action == nil && published.Action != nil {
 			f.known.Action = published.Action // Do not repeat an action that the controller has handled.
@@ -137,12 +133,8 @@ func (f *memberFacts) takeOver(object *v1alpha1.EtcdMember) {
 		return
 	}
 	if f.known.ID == p.ID {
-		if f.known.PeerTLSEnabled == nil {
-			f.known.PeerTLSEnabled = p.PeerTLSEnabled
-		}
-		if f.known.DBSizeQuota == nil {
-			f.known.DBSizeQuota = p.DBSizeQuota
-		}
+		f.known.PeerTLSEnabled = cmp.Or(f.known.PeerTLSEnabled, p.PeerTLSEnabled)
+		f.known.DBSizeQuota = cmp.Or(f.known.DBSizeQuota, p.DBSizeQuota)
 	}
 	f.known.Snapshots, f.known.LastRestoration, f.known.LastDefragmentation = p.Snapshots, p.LastRestoration, p.LastDefragmentation
 	f.known.VolumeMismatches, f.known.BootstrapPermitUsed, f.known.Action = p.VolumeMismatches, p.BootstrapPermitUsed, p.Action

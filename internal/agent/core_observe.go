@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"time"
@@ -39,9 +40,7 @@ func (c *core) observe(o *observation) {
 	defer c.mu.Unlock()
 	c.observedAt = o.at
 	defer c.noteStale(o.at)
-	if o.volume != nil {
-		c.files = o.volume
-	}
+	c.files = cmp.Or(o.volume, c.files)
 	if c.down != "" {
 		return // Even if etcd still responds, it is about to exit.
 	}
@@ -56,9 +55,7 @@ func (c *core) observe(o *observation) {
 	if o.status != nil {
 		c.learn(o)
 	}
-	if o.peerTLS != nil {
-		c.known.PeerTLSEnabled = o.peerTLS
-	}
+	c.known.PeerTLSEnabled = cmp.Or(o.peerTLS, c.known.PeerTLSEnabled)
 	if o.voters != nil {
 		c.known.Voters = o.voters
 	}

@@ -27,8 +27,7 @@ func (f *volumeFacts) volume() *v1alpha1.Volume {
 		v = f.mount.DeepCopy()
 	}
 	if f.files != nil {
-		readOnly := f.files.readOnly
-		v.Capacity, v.Available, v.ReadOnly = quantity(f.files.capacity), quantity(f.files.available), &readOnly
+		v.Capacity, v.Available, v.ReadOnly = quantity(f.files.capacity), quantity(f.files.available), new(f.files.readOnly)
 	}
 	return v
 }

@@ -41,12 +41,10 @@ func (r *fileSystemReader) read() (*fileSystem, error) {
 		fs, err := statFileSystem(r.dir)
 		answers <- answer{fs, err}
 	}()
-	timer := time.NewTimer(fileSystemTimeout)
-	defer timer.Stop()
 	select {
 	case a := <-answers:
 		return a.fs, a.err
-	case <-timer.C:
+	case <-time.After(fileSystemTimeout):
 		return nil, fmt.Errorf("reading the file system of %s: %w", r.dir, errHangs)
 	}
 }

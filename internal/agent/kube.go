@@ -81,11 +81,10 @@ func (k *kube) ApplyStatus(ctx context.Context, member *v1alpha1.EtcdMember) (*v
 	if err != nil {
 		return nil, err
 	}
-	force := true
 	result := &v1alpha1.EtcdMember{}
 	err = k.members.Patch(types.ApplyPatchType).
 		Namespace(k.namespace).Resource(v1alpha1.EtcdMemberResource.Resource).Name(member.Name).SubResource("status").
-		VersionedParams(&metav1.PatchOptions{FieldManager: v1alpha1.FieldManagerAgent, Force: &force}, k.params).
+		VersionedParams(&metav1.PatchOptions{FieldManager: v1alpha1.FieldManagerAgent, Force: new(true)}, k.params).
 		Body(body).Do(ctx).Into(result)
 	if err != nil {
 		return nil, err

@@ -68,8 +68,7 @@ func newParts(config Config, client *etcd.Client, others *finder, api *kube, log
 // newSupervisor creates the components for run mode, and reads the volume's record.
 func (p *parts) newSupervisor(config Config, command *etcdproc.Command, version etcdproc.Version) *supervisor {
 	m := newLocalMember(p.core, p.api, command, p.actor.finder, p.metrics, p.log.WithName("supervisor"), config.PodName, config.PodNamespace)
-	paths := command.Paths()
-	p.actor.paths, p.actor.remember = &paths, func(s *v1alpha1.MemberActionStatus) error {
+	p.actor.paths, p.actor.remember = new(command.Paths()), func(s *v1alpha1.MemberActionStatus) error {
 		return m.record.change(func(r *volumerecord.Record) { r.Action = s })
 	}
 	m.record.load()

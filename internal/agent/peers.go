@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"time"
@@ -95,9 +96,5 @@ func (p *peers) addresses(check *check) map[string][]string {
 
 // peerURLs returns another member's peer URLs, or nil if they cannot be derived.
 func (p *peers) peerURLs(member string) []string {
-	pod := member
-	if p.pods[member] != "" {
-		pod = p.pods[member]
-	}
-	return p.command.PeerURLs(p.pod, pod)
+	return p.command.PeerURLs(p.pod, cmp.Or(p.pods[member], member))
 }

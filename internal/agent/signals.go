@@ -39,13 +39,12 @@ func (s *signals) end() os.Signal {
 func (s *signals) interrupt(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(ctx)
 	go func() {
-		ticker := time.NewTicker(100 * time.Millisecond)
-		defer ticker.Stop()
+		tick := time.Tick(100 * time.Millisecond)
 		for {
 			select {
 			case <-ctx.Done():
 				return
-			case <-ticker.C:
+			case <-tick:
 				if s.hasPending() {
 					cancel()
 					return

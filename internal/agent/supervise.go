@@ -93,8 +93,7 @@ type etcdRun struct {
 // only because of a hold.
 func (s *supervisor) supervise(ctx context.Context, p *etcdproc.Process) (again bool) {
 	r := &etcdRun{supervisor: s, process: p}
-	ticker := time.NewTicker(recheckInterval)
-	defer ticker.Stop()
+	tick := time.Tick(recheckInterval)
 	caring, cancel := context.WithCancel(ctx)
 	var tasks sync.WaitGroup
 	defer tasks.Wait()
@@ -112,7 +111,7 @@ func (s *supervisor) supervise(ctx context.Context, p *etcdproc.Process) (again 
 		case received := <-s.signals.received:
 			r.pass(received)
 		case <-s.wake:
-		case <-ticker.C:
+		case <-tick:
 		}
 		r.check()
 		if r.stopped != nil {

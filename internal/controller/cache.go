@@ -140,13 +140,8 @@ func mentionsTLS(c corev1.Container) bool {
 }
 
 func mentionsEtcd(c corev1.Container) bool {
-	words := append([]string{c.Name, c.Image}, append(append([]string{}, c.Command...), c.Args...)...)
-	for _, w := range words {
-		if strings.Contains(w, "etcd") {
-			return true
-		}
-	}
-	return false
+	words := slices.Concat([]string{c.Name, c.Image}, c.Command, c.Args)
+	return slices.ContainsFunc(words, func(w string) bool { return strings.Contains(w, "etcd") })
 }
 
 // strip is the default transform. It reduces an Etcd to the desired replicas, the members' names, and the settings for reaching the members

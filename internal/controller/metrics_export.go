@@ -10,6 +10,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	dto "github.com/prometheus/client_model/go"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
@@ -194,10 +195,7 @@ func collectTasks(out chan<- prometheus.Metric, labels labelSet, tasks []*v1alph
 		out <- &series{metricStalled, one, boolToFloat(task.Stalled(t) != "")}
 		if n := len(t.Status.Steps); n > 0 {
 			step := t.Status.Steps[n-1]
-			at := step.RecordedAt
-			if step.DoneAt != nil {
-				at = *step.DoneAt
-			}
+			at := ptr.Deref(step.DoneAt, step.RecordedAt)
 			out <- &series{metricLastStep, one, float64(at.UnixMilli()) / 1000}
 		}
 	}

@@ -1,6 +1,7 @@
 package etcd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -124,9 +125,7 @@ func New(config Config) (*Client, error) {
 	if c.tls == nil {
 		c.tls = TLSPEM{}
 	}
-	if c.metricsURL == "" {
-		c.metricsURL = endpoint.JoinPath("metrics").String()
-	}
+	c.metricsURL = cmp.Or(c.metricsURL, endpoint.JoinPath("metrics").String())
 
 	var transport credentials.TransportCredentials = insecure.NewCredentials()
 	if endpoint.Scheme == "https" {

@@ -1,6 +1,7 @@
 package etcd
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net"
@@ -36,10 +37,7 @@ func ParseEndpoint(typed string, secure bool) (string, error) {
 	case strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "" || u.User != nil:
 		return wrong(errors.New("the URL has more than a host and a port"))
 	}
-	port := u.Port()
-	if port == "" {
-		port = defaultPort
-	}
+	port := cmp.Or(u.Port(), defaultPort)
 	if n, err := strconv.Atoi(port); err != nil || n < 1 || n > 65535 {
 		return wrong(fmt.Errorf("there is no port %s", port))
 	}

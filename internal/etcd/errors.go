@@ -74,12 +74,7 @@ func isEtcdError(err error, known ...error) bool {
 	if !ok {
 		return false
 	}
-	for _, k := range known {
-		if st.Message() == rpctypes.ErrorDesc(k) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(known, func(k error) bool { return st.Message() == rpctypes.ErrorDesc(k) })
 }
 
 // IsNotSupportedForLearner reports whether the member refused the call because the member is a learner. The member has not failed.

@@ -159,8 +159,7 @@ func (c *rotatingCredentials) Info() credentials.ProtocolInfo {
 }
 
 func (c *rotatingCredentials) Clone() credentials.TransportCredentials {
-	clone := *c
-	return &clone
+	return new(*c)
 }
 
 func (c *rotatingCredentials) OverrideServerName(name string) error {

@@ -1,6 +1,7 @@
 package install
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -122,9 +123,7 @@ func (o *CRDInstaller) Wait(ctx context.Context) error {
 		switch {
 		case err == nil:
 		case errors.Is(err, errTimedOut):
-			if problem == "" {
-				problem = "the API server has reported no reason"
-			}
+			problem = cmp.Or(problem, "the API server has reported no reason")
 			return failure.Timeoutf("%s is installed but not served after %s: %s; wait with '%s'",
 				name, o.Timeout, problem, advice.Kubectl("wait --for=condition=Established", "crd/"+want.GetName()))
 		default:

@@ -1,6 +1,7 @@
 package install
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -66,9 +67,7 @@ func (o *Installer) readLimit(ctx context.Context) error {
 	}
 	// The policies name the controller's ServiceAccount.
 	there, err := controllerNamespace(ctx, o.Client)
-	if there != "" {
-		o.Namespace = there
-	}
+	o.Namespace = cmp.Or(there, o.Namespace)
 	return err
 }
 

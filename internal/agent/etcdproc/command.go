@@ -1,6 +1,7 @@
 package etcdproc
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net"
@@ -149,10 +150,7 @@ func renamed(urls []string, own, other string) []string {
 // tokenFor returns the --initial-cluster-token for a bootstrap with the permit. etcd derives all IDs from the token and the peer URLs. With
 // an unchanged token, a later cluster of the same name would have the old cluster's IDs, and would accept the old data and members.
 func (c *Command) tokenFor(permit v1alpha1.UID) string {
-	token := c.token
-	if token == "" {
-		token = "etcd-cluster" // etcd's default.
-	}
+	token := cmp.Or(c.token, "etcd-cluster") // etcd's default.
 	return token + "-" + string(permit)
 }
 

@@ -2,6 +2,7 @@
 package volumerecord
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -11,6 +12,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
@@ -98,22 +101,15 @@ func (m *Marker) fill(now Marker) bool {
 		to   *string
 		from string
 	}{{&m.Namespace, now.Namespace}, {&m.Cluster, now.Cluster}, {&m.Member, now.Member}, {&m.VolumeID, now.VolumeID}} {
-		if *field.to == "" {
-			*field.to = field.from
-		}
+		*field.to = cmp.Or(*field.to, field.from)
 	}
-	if now.ClusterID != "" {
-		m.ClusterID = now.ClusterID
-	}
+	m.ClusterID = cmp.Or(now.ClusterID, m.ClusterID)
 	return *m != before
 }
 
 // Stamp fills a copy of the marker, and says whether anything has changed.
 func (r *Record) Stamp(now Marker) bool {
-	m := Marker{}
-	if r.Marker != nil {
-		m = *r.Marker
-	}
+	m := ptr.Deref(r.Marker, Marker{})
 	changed := m.fill(now)
 	r.Marker = &m
 	return changed

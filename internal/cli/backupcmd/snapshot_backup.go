@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -22,6 +21,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -164,10 +164,7 @@ func (o *snapshotOptions) followOpsTask(ctx context.Context, tasks dynamic.Resou
 			o.Warn("%s: %s; waiting", subject, why)
 			warned = why
 		}
-		select {
-		case <-limited.Done():
-		case <-time.After(following.Interval):
-		}
+		sleep.For(limited, following.Interval)
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"path"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 	batchv1 "k8s.io/api/batch/v1"
@@ -37,6 +36,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/internal/version"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -305,10 +305,7 @@ func awaitJob(ctx context.Context, f *invocation.Factory, jobs *snapshotjob.Clie
 			told = outcome.Message
 			f.PrintMessage(f.ErrOut, "waiting: "+told)
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(following.Interval):
-		}
+		sleep.For(ctx, following.Interval)
 	}
 }
 

@@ -41,13 +41,12 @@ func NewLoop(f *invocation.Factory) Loop {
 
 // Repeat calls read and then show at each interval and after each signal on changed, until show returns true. changed may be nil.
 func (l *Loop) Repeat(ctx context.Context, changed <-chan struct{}, read func(context.Context) error, show func() (isDone bool)) error {
-	tick := time.NewTicker(Interval)
-	defer tick.Stop()
+	tick := time.Tick(Interval)
 	for {
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-tick.C:
+		case <-tick:
 		case <-changed:
 		}
 		if err := l.attempt(ctx, read); err != nil || show() {

@@ -150,9 +150,7 @@ func (o *installOptions) complete() error {
 	if err := o.completePod(); err != nil {
 		return err
 	}
-	if o.Namespace == "" {
-		o.Namespace = manifests.DefaultNamespace
-	}
+	o.Namespace = cmp.Or(o.Namespace, manifests.DefaultNamespace)
 	if err := o.chooseImages(); err != nil {
 		return err
 	}
@@ -213,9 +211,7 @@ func (o *installOptions) chooseImages() error {
 	} else if onlyOne {
 		o.results.Printf("warning: only one of --image and --agent-image is set, so the other flag defaults to the published image of %s", version.Version)
 	}
-	if o.Image == "" {
-		o.Image = version.ImageRepository("controller") + ":" + version.Version
-	}
+	o.Image = cmp.Or(o.Image, version.ImageRepository("controller")+":"+version.Version)
 	for flag, image := range map[string]string{"--image": o.Image, "--agent-image": o.AgentImage} {
 		if strings.ContainsAny(image, " \t\r\n,") {
 			return fmt.Errorf("%s=%q is not a valid image name", flag, image)

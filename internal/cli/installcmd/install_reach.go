@@ -11,6 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/install"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -96,10 +97,8 @@ func (o *installOptions) awaitReach(ctx context.Context) ([]unreachableCluster, 
 		if time.Since(began) > limit || !slices.ContainsFunc(found, func(u unreachableCluster) bool { return !u.secret }) {
 			return found, nil
 		}
-		select {
-		case <-ctx.Done():
+		if !sleep.For(ctx, reachInterval) {
 			return nil, ctx.Err()
-		case <-time.After(reachInterval):
 		}
 	}
 }

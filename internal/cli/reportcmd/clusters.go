@@ -18,6 +18,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 )
 
 type clustersOptions struct {
@@ -195,10 +196,8 @@ func (o *clustersOptions) watchRows(ctx context.Context) error {
 		if warned = warnings; err != nil {
 			return err
 		}
-		select {
-		case <-ctx.Done():
+		if !sleep.For(ctx, max(watchInterval, min(4*o.Now().Sub(began), time.Minute))) {
 			return ctx.Err()
-		case <-time.After(max(watchInterval, min(4*o.Now().Sub(began), time.Minute))):
 		}
 	}
 }

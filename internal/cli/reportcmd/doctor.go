@@ -113,8 +113,7 @@ func (o *doctorOptions) complete(args []string) error {
 func (o *doctorOptions) run(ctx context.Context) error {
 	o.WithArchives, o.WithNextPod = true, true
 	reports, err := o.Read(ctx)
-	var noCRD *source.MissingCRDError
-	if len(reports) == 0 && (err == nil || errors.As(err, &noCRD)) {
+	if len(reports) == 0 && (err == nil || errors.As(err, new(*source.MissingCRDError))) {
 		if r := o.findEtcdOutsidePods(ctx); r != nil {
 			reports, err = []health.Report{*r}, nil
 			o.Found = append(o.Found, sharedflags.NewFound(&r.Cluster))
@@ -164,6 +163,5 @@ func (o *doctorOptions) findEtcdOutsidePods(ctx context.Context) *health.Report 
 	if err := o.QueryMembers(ctx, clusters, &judgement); err != nil {
 		return nil
 	}
-	r := health.Judge(clusters[0], judgement)
-	return &r
+	return new(health.Judge(clusters[0], judgement))
 }

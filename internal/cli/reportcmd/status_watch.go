@@ -26,8 +26,7 @@ func (o *statusOptions) watch(ctx context.Context) error {
 	w := watcher{statusOptions: o, last: map[model.Key]string{}}
 	o.DeferWarnings = true
 	w.redraw = o.printer == nil && !o.output.Is("name") && invocation.CanRedraw(o.Out)
-	tick := time.NewTicker(watchInterval)
-	defer tick.Stop()
+	tick := time.Tick(watchInterval)
 	for {
 		if err := w.refresh(ctx); err != nil {
 			return err
@@ -35,7 +34,7 @@ func (o *statusOptions) watch(ctx context.Context) error {
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-tick.C:
+		case <-tick:
 		}
 	}
 }

@@ -91,8 +91,7 @@ the command prints a CronJob for control-plane nodes.`,
 				if err != nil || n < 0 || n > 100 {
 					return v1alpha1.TaskConfig{}, fmt.Errorf("invalid --minimum-free %q: use a percentage from 0 to 100", minimum)
 				}
-				percent := int32(n)
-				d.MinimumFreePercent = &percent
+				d.MinimumFreePercent = new(int32(n))
 			}
 			afterGiven = fs.Changed("compact-after")
 			switch {

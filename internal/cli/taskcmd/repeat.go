@@ -1,6 +1,7 @@
 package taskcmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -54,10 +55,7 @@ func (s *SameTaskFinder) Find(ctx context.Context) *v1alpha1.EtcdMemberTask {
 	if len(all) == 0 {
 		return nil
 	}
-	if holder := task.Holder(all); holder != nil {
-		return holder
-	}
-	return &all[len(all)-1]
+	return cmp.Or(task.Holder(all), &all[len(all)-1])
 }
 
 // findSucceeded returns the last task that has worked on the same request, if that task has succeeded. Otherwise it returns nil.

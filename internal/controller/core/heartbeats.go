@@ -1,6 +1,7 @@
 package core
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync"
@@ -110,9 +111,7 @@ func ShareHeartbeats(mgr manager.Manager, h **Heartbeats) error {
 }
 
 func (h *Heartbeats) init() {
-	if h.LostAfter == 0 {
-		h.LostAfter = model.SupersededAfter
-	}
+	h.LostAfter = cmp.Or(h.LostAfter, model.SupersededAfter)
 	if h.now == nil {
 		h.now = time.Now
 	}
@@ -173,15 +172,14 @@ func (h *Heartbeats) Start(ctx context.Context) error {
 	if !toolscache.WaitForCacheSync(ctx.Done(), registration.HasSynced) {
 		return nil
 	}
-	ticker := time.NewTicker(ProbeEvery)
-	defer ticker.Stop()
+	tick := time.Tick(ProbeEvery)
 	for {
 		begun := h.now()
 		h.recordProbe(begun, h.ready(ctx) == nil)
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-ticker.C:
+		case <-tick:
 		}
 		if h.now().Sub(begun) > ProbeEvery+probeTimeout {
 			h.recordProbe(h.now(), false) // The process was paused, and has missed what happened meanwhile.

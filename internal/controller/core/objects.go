@@ -31,12 +31,9 @@ func IsNoKind(err error) bool { return meta.IsNoMatchError(err) }
 
 // Manages reports whether a field manager owns any field of an EtcdMember, or of its status.
 func Manages(m *v1alpha1.EtcdMember, manager, subresource string) bool {
-	for _, e := range m.ManagedFields {
-		if e.Manager == manager && e.Subresource == subresource && e.Operation == metav1.ManagedFieldsOperationApply {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(m.ManagedFields, func(e metav1.ManagedFieldsEntry) bool {
+		return e.Manager == manager && e.Subresource == subresource && e.Operation == metav1.ManagedFieldsOperationApply
+	})
 }
 
 // HasAgentIn reports whether the pod template may have the agent.

@@ -1,8 +1,10 @@
 package core
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -98,9 +100,7 @@ func (r *ObserverReconciler) SetupWithManager(mgr manager.Manager) error {
 	if err := ShareHeartbeats(mgr, &r.Heartbeats); err != nil {
 		return err
 	}
-	if r.Interval == 0 {
-		r.Interval = DefaultSamplingInterval
-	}
+	r.Interval = cmp.Or(r.Interval, DefaultSamplingInterval)
 	r.cache, r.client, r.samples = mgr.GetCache(), mgr.GetClient(), map[types.NamespacedName]memberSample{}
 	pods, err := corev1client.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
@@ -257,11 +257,7 @@ func (r *ObserverReconciler) forget(key model.Key, members []v1alpha1.EtcdMember
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	for name, s := range r.samples {
-		if s.cluster == key {
-			delete(r.samples, name)
-		}
-	}
+	maps.DeleteFunc(r.samples, func(_ types.NamespacedName, s memberSample) bool { return s.cluster == key })
 }
 
 // queryMembers queries the members that have no agent.
@@ -477,8 +473,7 @@ func observedStatus(m *v1alpha1.EtcdMember, f *model.Member, ready metav1.Condit
 	}
 	ready.Message = Clip(ready.Message, 32768)
 	s.Conditions = []metav1.Condition{ready}
-	at := v1alpha1.NewMicroTime(now)
-	s.PublishedAt = &at
+	s.PublishedAt = new(v1alpha1.NewMicroTime(now))
 	s.PublishedBy = &v1alpha1.Publisher{
 		Type: v1alpha1.PublisherObserver, Version: Clip(version.Version, 64), SchemaVersion: v1alpha1.SchemaVersion, SamplingInterval: &metav1.Duration{Duration: interval},
 	}

@@ -1,6 +1,7 @@
 package core
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -65,9 +66,7 @@ func agreedList(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMember
 		if why := checkHealthyVoter(m, spec, target); why != nil {
 			return nil, nil, why
 		}
-		if first == nil {
-			first = m
-		}
+		first = cmp.Or(first, m)
 		switch {
 		case !memberchange.Equal(first.Live.Value.List, m.Live.Value.List):
 			return nil, nil, newStall(reasonMembershipDiffers, "%s and %s report different member lists", first.Name, m.Name)
@@ -148,8 +147,5 @@ func entryOf(list []model.Listed, desired map[string]string, target *v1alpha1.Et
 }
 
 func displayName(e model.Listed) string {
-	if e.Name == "" {
-		return "a member that was never started"
-	}
-	return e.Name
+	return cmp.Or(e.Name, "a member that was never started")
 }

@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -106,10 +107,8 @@ func WatchEtcdsBy[R comparable](mgr manager.Manager, c controller.TypedControlle
 				told = err.Error()
 				logger.V(level).Info("Ignoring etcd-druid's Etcds until they are installed and can be watched", "why", told)
 			}
-			select {
-			case <-ctx.Done():
+			if !sleep.For(ctx, interval) {
 				return nil
-			case <-time.After(interval):
 			}
 		}
 	}))

@@ -1,6 +1,7 @@
 package datadir
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"path/filepath"
@@ -24,10 +25,7 @@ func (p Paths) database() string { return filepath.Join(p.snap(), "db") }
 
 // WALDir is the directory of the log: WAL, or else the default one below Data.
 func (p Paths) WALDir() string {
-	if p.WAL != "" {
-		return p.WAL
-	}
-	return filepath.Join(p.member(), "wal")
+	return cmp.Or(p.WAL, filepath.Join(p.member(), "wal"))
 }
 
 // receivedDatabase returns where etcd stores a received database until that file replaces the member's own database.

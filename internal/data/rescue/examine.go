@@ -127,10 +127,7 @@ func locate(p datadir.Paths) (*Data, error) {
 		}
 	}
 	for _, member := range []string{filepath.Join(p.Data, "member"), p.Data} {
-		d := &Data{Member: member, WAL: p.WAL, named: p.Data}
-		if d.WAL == "" {
-			d.WAL = filepath.Join(member, "wal")
-		}
+		d := &Data{Member: member, WAL: cmp.Or(p.WAL, filepath.Join(member, "wal")), named: p.Data}
 		if exists(filepath.Join(member, "snap")) || exists(filepath.Join(member, "wal")) {
 			return d, nil
 		}

@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"syscall"
 	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 )
 
 const (
@@ -50,10 +52,8 @@ func Try(ctx context.Context, address string, config *tls.Config) error {
 		if err == nil {
 			return conn.Close()
 		}
-		select {
-		case <-ctx.Done():
+		if !sleep.For(ctx, retryAfter) {
 			return fmt.Errorf("connecting to %s: %w", address, err)
-		case <-time.After(retryAfter):
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package live
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 )
 
 // These constants throttle the scan of all keys, so that the member's other clients are hardly affected.
@@ -59,10 +61,8 @@ func (s *keyScan) run(ctx context.Context, progress func()) error {
 		progress()
 		// Pause as long as the page took, so that a busy member gets longer pauses.
 		rest := max(time.Since(began), time.Duration(size)*time.Second/bytesPerSecond)
-		select {
-		case <-ctx.Done():
+		if !sleep.For(ctx, rest) {
 			return ctx.Err()
-		case <-time.After(rest):
 		}
 	}
 }
@@ -81,9 +81,7 @@ func (s *keyScan) page(ctx context.Context) (more bool, size int, err error) {
 	case err != nil:
 		return false, 0, err
 	}
-	if s.revision == 0 {
-		s.revision = page.Revision
-	}
+	s.revision = cmp.Or(s.revision, page.Revision)
 	s.add(page)
 	largest := 1
 	for _, k := range page.Keys {

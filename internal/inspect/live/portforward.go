@@ -393,11 +393,9 @@ func (t *tunnel) connect(port int, failures, data httpstream.Stream) *forwardedC
 	go func() {
 		_, _ = io.Copy(&answering{far, &c.answered}, data)
 		// The reason can arrive a little later than the end of the data.
-		timer := time.NewTimer(closeGrace)
-		defer timer.Stop()
 		select {
 		case <-c.errorStreamDone:
-		case <-timer.C:
+		case <-time.After(closeGrace):
 		}
 		_ = far.Close()
 	}()

@@ -83,14 +83,13 @@ func (l *Querier) limitOpening(ctx context.Context, reach func(context.Context) 
 		if !isForwarded {
 			return
 		}
-		ticker := time.NewTicker(openingCheckInterval)
-		defer ticker.Stop()
+		tick := time.Tick(openingCheckInterval)
 		for {
 			select {
 			case <-forward.tunnel.opened:
 				l.openings.add(forward.tunnel.took)
 				return
-			case <-ticker.C:
+			case <-tick:
 				if limit := l.openings.limit(l.o); time.Since(began) >= limit {
 					giveUp(l.o.routeTooSlow(limit))
 				}

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -47,10 +48,9 @@ func (o *eventObject) about() involved {
 }
 
 func (o *eventObject) event() model.Event {
-	first := firstSet(o.First, o.OldFirst, o.Time)
-	e := model.Event{Reason: o.Reason.Value, Message: o.Message.Value, First: first, Last: firstSet(o.Last, o.OldLast, o.Series.Value.LastObserved, o.Time)}
-	if e.Message == "" {
-		e.Message = o.Note.Value
+	e := model.Event{
+		Reason: o.Reason.Value, Message: cmp.Or(o.Message.Value, o.Note.Value),
+		First: firstSet(o.First, o.OldFirst, o.Time), Last: firstSet(o.Last, o.OldLast, o.Series.Value.LastObserved, o.Time),
 	}
 	if _, name, ok := strings.Cut(o.about().FieldPath, "{"); ok {
 		e.Container = strings.TrimSuffix(name, "}")

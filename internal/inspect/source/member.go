@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -20,9 +21,7 @@ func member(o *memberObject) (model.Member, []model.Problem) {
 		HasEtcdMember: true,
 		UID:           o.Metadata.UID.Value,
 	}
-	if m.Pod == "" {
-		m.Pod = m.Name
-	}
+	m.Pod = cmp.Or(m.Pod, m.Name)
 	reportMalformed(&r, "spec", o.Spec)
 	reportMalformed(&r, "spec.clusterRef", o.Spec.Value.ClusterRef)
 	reportMalformed(&r, "spec.podName", o.Spec.Value.PodName)

@@ -62,10 +62,7 @@ func deduplicateKind[T any](s *Set, kind string, objects []T, meta func(*T) (*ob
 			different.add(key)
 			newer = time.Time(m.CreationTimestamp.Value).After(time.Time(old.CreationTimestamp.Value))
 		default:
-			order := m.compare(old)
-			if order == 0 {
-				order = written.Compare(oldWritten)
-			}
+			order := cmp.Or(m.compare(old), written.Compare(oldWritten))
 			newer = order > 0
 			if order == 0 && !reflect.DeepEqual(objects[i], kept[j]) {
 				alike.add(key)

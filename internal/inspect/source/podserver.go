@@ -268,8 +268,7 @@ func (c *Server) readVolumes(ctx context.Context, s *Set, o ReadOptions) error {
 		g.Go(func() error {
 			result := c.client.Get().AbsPath("/" + apiCore).Resource("persistentvolumes").Name(name).Do(ctx)
 			raw, err := result.Raw()
-			var answer apierrors.APIStatus
-			if err := result.Error(); err != nil && !errors.As(err, &answer) {
+			if err := result.Error(); err != nil && !errors.As(err, new(apierrors.APIStatus)) {
 				return fmt.Errorf("can't read PersistentVolume %s: %w", name, err)
 			}
 			var v volumeObject

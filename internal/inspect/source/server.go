@@ -248,8 +248,7 @@ func (e *noResponseError) Unwrap() error { return e.error }
 // isNoResponse reports whether a request failed because the server did not respond or the context ended. Unlike a response such as Forbidden, such
 // a failure provides no information.
 func isNoResponse(err error) bool {
-	var e *noResponseError
-	return errors.As(err, &e) || errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
+	return errors.As(err, new(*noResponseError)) || errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
 }
 
 // quiet is a log sink that drops errors. client-go logs errors in addition to returning them, even for cancelled requests.

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"net"
@@ -160,9 +161,7 @@ func (s *Set) addNodeMembers(c *model.Cluster) bool {
 				}
 				c.Distribution = distribution.ByPath(dir).Name
 				m.ListedAs = annotations[of+"node-name"]
-				if address != "" {
-					m.Address = address
-				}
+				m.Address = cmp.Or(address, m.Address)
 			}
 		}
 		if m.Address != "" && m.Node.Value.Ready == "True" {

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"time"
@@ -161,10 +162,7 @@ func (o *etcdObject) quota() model.Fact[int64] {
 
 // claimTemplate returns the name of the members' volume claim template.
 func (o *etcdObject) claimTemplate() string {
-	if t := o.Spec.Value.VolumeClaimTemplate.Value; t != "" {
-		return t
-	}
-	return o.Metadata.Name.Value
+	return cmp.Or(o.Spec.Value.VolumeClaimTemplate.Value, o.Metadata.Name.Value)
 }
 
 // backups returns the backup settings, and whether backups are configured. The last snapshots are read separately, from the snapshot

@@ -21,8 +21,7 @@ func (e *RefusedError) Unwrap() error { return e.Err }
 
 // IsRefused reports whether an error is, or wraps, a RefusedError.
 func IsRefused(err error) bool {
-	var refused *RefusedError
-	return errors.As(err, &refused)
+	return errors.As(err, new(*RefusedError))
 }
 
 // IsExisting reports whether an error is, or wraps, a RefusedError because a member has reported a cluster.

@@ -1,6 +1,7 @@
 package bootstrap
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -49,13 +50,8 @@ func Data(record *unstructured.Unstructured) map[string]string {
 // MadeBy says who created a record, and when, as far as it is recorded.
 func MadeBy(record *unstructured.Unstructured) string {
 	data := Data(record)
-	by, at := data[v1alpha1.BootstrapKeyCreatedBy], data[v1alpha1.BootstrapKeyCreatedAt]
-	if by == "" {
-		by = "an unknown user"
-	}
-	if at == "" {
-		at = record.GetCreationTimestamp().UTC().Format(time.RFC3339)
-	}
+	by := cmp.Or(data[v1alpha1.BootstrapKeyCreatedBy], "an unknown user")
+	at := cmp.Or(data[v1alpha1.BootstrapKeyCreatedAt], record.GetCreationTimestamp().UTC().Format(time.RFC3339))
 	return by + " at " + at
 }
 

@@ -13,6 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/memberpods"
@@ -55,9 +56,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 		w.Template = statefulset.ReadTemplate(set, kept, upgrade)
 	}
 	if rolls && t.UID != "" {
-		if set == nil {
-			set = kept
-		}
+		set = cmp.Or(set, kept)
 		if w.Proof, err = c.canary.Read(ctx, t); err != nil {
 			return nil, err
 		}
@@ -198,15 +197,10 @@ func checkSameSet(cluster *model.Cluster, set *statefulset.Manifest) error {
 // readTemplates reads the facts from a StatefulSet's templates.
 func readTemplates(w *model.Workload, set *appsv1.StatefulSet) {
 	for _, t := range statefulset.ClaimTemplates(set) {
-		m := model.ClaimTemplate{Name: t.Name}
-		if t.Spec.StorageClassName != nil {
-			m.StorageClass = *t.Spec.StorageClassName
-		}
-		if t.Spec.VolumeAttributesClassName != nil {
-			m.AttributesClass = *t.Spec.VolumeAttributesClassName
-		}
-		m.Size = t.Spec.Resources.Requests.Storage().Value()
-		w.ClaimTemplates = append(w.ClaimTemplates, m)
+		w.ClaimTemplates = append(w.ClaimTemplates, model.ClaimTemplate{
+			Name: t.Name, Size: t.Spec.Resources.Requests.Storage().Value(),
+			StorageClass: ptr.Deref(t.Spec.StorageClassName, ""), AttributesClass: ptr.Deref(t.Spec.VolumeAttributesClassName, ""),
+		})
 	}
 	spec := &set.Spec.Template.Spec
 	runs := etcd.ContainerIn(spec)

@@ -41,8 +41,7 @@ func isAtDefaultAddress(err error) bool {
 
 // Unreachable reports whether the error means that no API server responds at the address.
 func Unreachable(err error) bool {
-	var dns *net.DNSError
-	return utilnet.IsConnectionRefused(err) || utilnet.IsConnectionReset(err) || errors.As(err, &dns)
+	return utilnet.IsConnectionRefused(err) || utilnet.IsConnectionReset(err) || errors.As(err, new(*net.DNSError))
 }
 
 // Unanswered reports whether a failed request may still have taken effect. That is the case if the request was sent and was not clearly

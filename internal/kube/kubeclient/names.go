@@ -31,9 +31,8 @@ func RestoreName(t *v1alpha1.EtcdMemberTask, name, purpose string) string {
 // OwnerOf returns the owner reference for objects that are deleted with the task.
 func OwnerOf(t *v1alpha1.EtcdMemberTask) metav1.OwnerReference {
 	// Set Controller, so that no other controller adopts the objects. Omit BlockOwnerDeletion, which would require another permission.
-	yes := true
 	return metav1.OwnerReference{
-		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.EtcdMemberTaskKind.Kind, Name: t.Name, UID: t.UID, Controller: &yes,
+		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.EtcdMemberTaskKind.Kind, Name: t.Name, UID: t.UID, Controller: new(true),
 	}
 }
 

@@ -34,8 +34,7 @@ func (e *EvictionRefusedError) EvictionRefused() bool { return true }
 
 // IsEvictionRefused reports whether an error is, or wraps, an EvictionRefusedError.
 func IsEvictionRefused(err error) bool {
-	var refused *EvictionRefusedError
-	return errors.As(err, &refused)
+	return errors.As(err, new(*EvictionRefusedError))
 }
 
 // findActivePod reads a pod. It returns nil if no pod has that name and UID, or if the pod is terminating.
@@ -137,8 +136,7 @@ func (c *Client) deletePod(ctx context.Context, namespace, name, uid string, may
 
 // ForceDeletePod deletes a pod whose node is out of service. Kubernetes keeps such pods, because they may still be running.
 func (c *Client) ForceDeletePod(ctx context.Context, namespace, name, uid string) error {
-	now, id := int64(0), types.UID(uid)
-	err := c.api.Core.Pods(namespace).Delete(ctx, name, metav1.DeleteOptions{GracePeriodSeconds: &now, Preconditions: &metav1.Preconditions{UID: &id}})
+	err := c.api.Core.Pods(namespace).Delete(ctx, name, metav1.DeleteOptions{GracePeriodSeconds: new(int64), Preconditions: metav1.NewUIDPreconditions(uid)})
 	if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsConflict(err) {
 		return fmt.Errorf("deleting pod %s/%s (UID %s), whose node is out of service: %w", namespace, name, uid, err)
 	}

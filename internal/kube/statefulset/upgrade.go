@@ -1,6 +1,7 @@
 package statefulset
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -117,10 +118,7 @@ func hasSameUpgradedFields(a, b map[string]any) bool {
 // ReadTemplate compares the pod template with what an upgrade requests, and with the manifest that the task has stored. kept is nil if no
 // manifest is stored.
 func ReadTemplate(set, kept *Manifest, u *v1alpha1.Upgrade) *model.Template {
-	t, before := &model.Template{Saved: kept != nil, State: model.TemplateOld}, kept
-	if before == nil {
-		before = set
-	}
+	t, before := &model.Template{Saved: kept != nil, State: model.TemplateOld}, cmp.Or(kept, set)
 	is, at, err := set.container()
 	was, _, err2 := before.container()
 	if err = errors.Join(err, err2); err != nil {

@@ -33,9 +33,7 @@ func (c *Client) SettleVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, 
 		if pv != nil {
 			unused = append(unused, v1alpha1.TaskArchive{Name: name, Member: v.member, Size: pv.Spec.Capacity.Storage()})
 		}
-		if failed == nil {
-			failed = err
-		}
+		failed = cmp.Or(failed, err)
 	}
 	return unused, failed
 }

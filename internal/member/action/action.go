@@ -12,6 +12,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -179,12 +180,7 @@ func StepDown(ctx context.Context, member *etcd.Client, asked *v1alpha1.MemberAc
 
 // pause waits a second. It returns false if the context ends first.
 func pause(ctx context.Context) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(time.Second):
-		return true
-	}
+	return sleep.For(ctx, time.Second)
 }
 
 var errNoCandidate = errors.New("no other voter has caught up")

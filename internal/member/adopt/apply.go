@@ -146,9 +146,8 @@ func (a *Adopter) deleteStale(ctx context.Context, resource schema.GroupVersionR
 		if a.DryRun == kubeapi.DryRunClient || obj.GetDeletionTimestamp() != nil {
 			return false, a.Report.Deleted(obj)
 		}
-		rv := obj.GetResourceVersion()
 		err := c.Delete(ctx, obj.GetName(), metav1.DeleteOptions{
-			Preconditions: &metav1.Preconditions{UID: &uid, ResourceVersion: &rv},
+			Preconditions: &metav1.Preconditions{UID: &uid, ResourceVersion: new(obj.GetResourceVersion())},
 			DryRun:        a.DryRun.Options(),
 		})
 		switch {

@@ -1,7 +1,10 @@
 package lifecycle
 
 import (
+	"cmp"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -16,9 +19,7 @@ const (
 // FixMismatches notes that the member has its own volume again.
 func FixMismatches(all []v1alpha1.VolumeMismatch, at metav1.Time) {
 	for i := range all {
-		if all[i].FixedAt == nil {
-			all[i].FixedAt = &at
-		}
+		all[i].FixedAt = cmp.Or(all[i].FixedAt, &at)
 	}
 }
 
@@ -26,15 +27,10 @@ func FixMismatches(all []v1alpha1.VolumeMismatch, at metav1.Time) {
 func CountMismatch(all []v1alpha1.VolumeMismatch, volume string, at metav1.Time) []v1alpha1.VolumeMismatch {
 	for i := range all {
 		if m := &all[i]; m.VolumeID == volume {
-			restarts := int32(1)
-			if m.NumRestarts != nil {
-				restarts += *m.NumRestarts
-			}
-			m.NumRestarts, m.FixedAt = &restarts, nil
+			m.NumRestarts, m.FixedAt = new(ptr.Deref(m.NumRestarts, 0)+1), nil
 			return all
 		}
 	}
-	none := int32(0)
-	all = append(all, v1alpha1.VolumeMismatch{VolumeID: volume, IdentifiedAt: &at, NumRestarts: &none})
+	all = append(all, v1alpha1.VolumeMismatch{VolumeID: volume, IdentifiedAt: &at, NumRestarts: new(int32(0))})
 	return all[max(0, len(all)-maxMismatches):]
 }

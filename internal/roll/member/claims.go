@@ -1,6 +1,10 @@
 package member
 
-import "github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+)
 
 // A running member can already be about to lose its data, because Kubernetes keeps a deleted PVC only until the pod ends. These queries tell
 // the preconditions whether a member's data survives a restart, and whether its PVCs can be replaced.
@@ -22,12 +26,7 @@ func FindBlockedClaim(m *view.Member) *view.Claim {
 
 // HasTerminatingClaim reports whether a PVC of the member is being deleted.
 func HasTerminatingClaim(m *view.Member) bool {
-	for _, c := range m.Claims {
-		if c.Terminating {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(m.Claims, func(c view.Claim) bool { return c.Terminating })
 }
 
 // IsRunningWithoutClaim reports whether the member's pod has started without a PVC, so that the data does not outlive the pod.
@@ -41,20 +40,10 @@ func HasUnboundClaim(m *view.Member) bool {
 	if m.ClaimsUnknown {
 		return false
 	}
-	for _, c := range m.Claims {
-		if !c.Bound {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(m.Claims, func(c view.Claim) bool { return !c.Bound })
 }
 
 // HasFreshClaim reports whether a PVC is so new that the member may not have received its data yet.
 func HasFreshClaim(m *view.Member) bool {
-	for _, c := range m.Claims {
-		if c.Fresh {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(m.Claims, func(c view.Claim) bool { return c.Fresh })
 }

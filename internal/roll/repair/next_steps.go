@@ -1,6 +1,8 @@
 package repair
 
 import (
+	"cmp"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -43,8 +45,6 @@ func DescribeNextStep(s *state.State, d *decision.Decision) string {
 	default:
 		return ""
 	}
-	if check == "" {
-		check = "run " + doctorCommand(s)
-	}
+	check = cmp.Or(check, "run "+doctorCommand(s))
 	return ". The task continues automatically when " + until + ". If the wait does not end, " + check
 }

@@ -2,6 +2,7 @@ package printer
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
@@ -41,10 +42,5 @@ func comparisonLine(r health.Report) string {
 }
 
 func isHashRequested(r health.Report) bool {
-	for _, m := range r.Members {
-		if m.Live.Value.Hash != nil || m.Live.Value.HashErr != "" {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(r.Members, func(m health.MemberReport) bool { return m.Live.Value.Hash != nil || m.Live.Value.HashErr != "" })
 }

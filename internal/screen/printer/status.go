@@ -268,10 +268,7 @@ func terminalCell(r health.Report, m health.MemberReport, column, cell string) s
 }
 
 func orUnknown(s string) string {
-	if s == "" {
-		return unknown
-	}
-	return s
+	return cmp.Or(s, unknown)
 }
 
 // staleRevision is how much older than the member's last sign of life a revision can be before the revision's age is shown.

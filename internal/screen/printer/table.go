@@ -3,6 +3,7 @@ package printer
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -57,9 +58,7 @@ func (t *Table) write(w io.Writer, noHeader bool) error {
 			if c < len(row) {
 				rows[i][c] = screen.Sanitize(row[c])
 			}
-			if rows[i][c] == "" {
-				rows[i][c] = screen.None
-			}
+			rows[i][c] = cmp.Or(rows[i][c], screen.None)
 			if rows[i][c] == unknown && terminal != nil {
 				rows[i][c] = "?"
 			}

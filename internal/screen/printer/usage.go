@@ -1,11 +1,14 @@
 package printer
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"math"
 	"strconv"
 	"unicode/utf8"
+
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
@@ -74,8 +77,7 @@ func NewKeyUsage(u *model.Usage, stopped error) KeyUsage {
 		d.Prefixes = append(d.Prefixes, d.prefixUsage(p))
 	}
 	if others.Keys > 0 {
-		o := d.prefixUsage(others)
-		d.OtherPrefixes = &o
+		d.OtherPrefixes = new(d.prefixUsage(others))
 	}
 	return d
 }
@@ -105,10 +107,7 @@ func WriteKeyUsage(w io.Writer, d KeyUsage, o StatusOptions) error {
 		}
 	}
 	t := Table{Header: []string{"PREFIX", "KEYS", "SIZE", "SHARE"}}
-	var others PrefixUsage
-	if d.OtherPrefixes != nil {
-		others = *d.OtherPrefixes
-	}
+	others := ptr.Deref(d.OtherPrefixes, PrefixUsage{})
 	left := 0
 	for i, p := range d.Prefixes {
 		if i >= largestPrefixes && !o.Wide {
@@ -116,9 +115,7 @@ func WriteKeyUsage(w io.Writer, d KeyUsage, o StatusOptions) error {
 			others.Keys, others.Bytes, others.Percent = others.Keys+p.Keys, others.Bytes+p.Bytes, others.Percent+p.Percent
 			continue
 		}
-		if p.Prefix == "" {
-			p.Prefix = "(none)"
-		}
+		p.Prefix = cmp.Or(p.Prefix, "(none)")
 		t.Rows = append(t.Rows, p.row())
 	}
 	if others.Keys > 0 {

@@ -31,8 +31,7 @@ func (s *MemberStatus) addCertificatesAndLatencies(l model.Live, at time.Time) {
 		if w.Count == 0 {
 			return nil
 		}
-		s := w.P99.Seconds()
-		return &s
+		return new(w.P99.Seconds())
 	}
 	s.FsyncP99Seconds, s.CommitP99Seconds = seconds(l.Fsync), seconds(l.Commit)
 }

@@ -168,8 +168,7 @@ func (o *observer) resume(e *v1alpha1.TaskEvidence) {
 func (o *observer) run(ctx context.Context) {
 	defer close(o.done)
 	defer o.sampler.close()
-	tick := time.NewTicker(sampleEvery)
-	defer tick.Stop()
+	tick := time.Tick(sampleEvery)
 	for {
 		at := o.now()
 		got := o.sampler.sample(ctx)
@@ -180,7 +179,7 @@ func (o *observer) run(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-tick.C:
+		case <-tick:
 		}
 	}
 }

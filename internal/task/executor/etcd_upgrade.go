@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -45,10 +46,8 @@ func (h *etcdActuator) proveVersion(ctx context.Context, c *model.Cluster, versi
 		if err == nil {
 			return nil
 		}
-		select {
-		case <-ctx.Done():
+		if !sleep.For(ctx, versionPause) {
 			return err
-		case <-time.After(versionPause):
 		}
 	}
 }

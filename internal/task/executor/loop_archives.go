@@ -60,8 +60,7 @@ func claimsOf(m *model.Member) []model.Claim {
 
 // archive retains the volume of a PVC or creates a VolumeSnapshot, and records the location. The PVC is not deleted.
 func (p *pass) archive(ctx context.Context, chosen step.Step) error {
-	now := metav1.NewTime(p.now())
-	a := v1alpha1.TaskArchive{Member: chosen.Member, Mode: v1alpha1.ArchiveRetainVolume, CreatedAt: &now}
+	a := v1alpha1.TaskArchive{Member: chosen.Member, Mode: v1alpha1.ArchiveRetainVolume, CreatedAt: new(metav1.NewTime(p.now()))}
 	if m := p.c.Member(chosen.Member); m != nil {
 		a.Revision = m.Revision.Or(0)
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/removal"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -59,10 +60,7 @@ func RunLocal(ctx context.Context, namespace, name string, o Local) error {
 			return err
 		}
 		if again > afterStep { // Do not wait after a step, because calls to etcd are synchronous.
-			select {
-			case <-ctx.Done():
-			case <-time.After(min(again, pollInterval)):
-			}
+			sleep.For(ctx, min(again, pollInterval))
 		}
 	}
 	return context.Cause(ctx)

@@ -1,6 +1,7 @@
 package executor
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -91,9 +92,7 @@ func (p *pass) setConditions() {
 		if status {
 			value = metav1.ConditionTrue
 		}
-		if reason == "" {
-			reason = v1alpha1.TaskReasonUnknown
-		}
+		reason = cmp.Or(reason, v1alpha1.TaskReasonUnknown)
 		meta.SetStatusCondition(&t.Status.Conditions, metav1.Condition{
 			Type: kind, Status: value, Reason: reason, Message: message, ObservedGeneration: t.Generation,
 		})

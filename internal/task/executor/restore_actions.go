@@ -122,8 +122,7 @@ func (e *restoreEngine) forgetPod(ctx context.Context, step step.Step) error {
 func (e *restoreEngine) stopMembers(ctx context.Context, step step.Step) error {
 	r := e.t.Status.Restore
 	if r.Replicas == nil {
-		replicas := int32(len(e.view.Members))
-		r.Replicas, r.SetUID = &replicas, v1alpha1.UID(step.UID)
+		r.Replicas, r.SetUID = new(int32(len(e.view.Members))), v1alpha1.UID(step.UID)
 		if !e.view.HasUserConfirmed() { // The task was created with its confirmation.
 			r.Consent = choice.Choose(&e.view).Consent()
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/removal"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -73,10 +74,8 @@ func (r remover) Facts(ctx context.Context, t *v1alpha1.EtcdMemberTask) (removal
 			return f, nil
 		}
 		r.leader, r.received = v.Membership.Leader, received
-		select {
-		case <-ctx.Done():
+		if !sleep.For(ctx, silencePeriod) {
 			return removal.Facts{}, ctx.Err()
-		case <-time.After(silencePeriod):
 		}
 	}
 }

@@ -2,6 +2,7 @@
 package lock
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -127,9 +128,7 @@ func (l *Locker) setHolder(lease *coordinationv1.Lease, t *v1alpha1.EtcdMemberTa
 	lease.Spec.HolderIdentity = new(l.Identity)
 	lease.Spec.LeaseDurationSeconds = new(int32(Duration / time.Second))
 	lease.Spec.RenewTime = &now
-	if lease.Spec.AcquireTime == nil {
-		lease.Spec.AcquireTime = &now
-	}
+	lease.Spec.AcquireTime = cmp.Or(lease.Spec.AcquireTime, &now)
 }
 
 // isExpired reports whether the lock has not changed for Duration, by our clock.

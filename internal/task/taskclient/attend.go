@@ -17,13 +17,12 @@ func (c Client) Attend(ctx context.Context, t *v1alpha1.EtcdMemberTask, every ti
 	var renewing sync.WaitGroup
 	t = t.DeepCopy()
 	renewing.Go(func() {
-		ticker := time.NewTicker(every)
-		defer ticker.Stop()
+		tick := time.Tick(every)
 		for {
 			select {
 			case <-ctx.Done():
 				return
-			case <-ticker.C:
+			case <-tick:
 				// If the renewals fail, a repair can end the task. That loses nothing, because the task is not confirmed.
 				limited, cancel := context.WithTimeout(ctx, every)
 				_ = c.Annotate(limited, t, v1alpha1.AnnotationAttendedAt, nil, AttendedAt(now()))
