@@ -45,47 +45,26 @@ type volumeSnapshotObject struct {
 	}] `json:"status"`
 }
 
-// archiveTaskObject holds the fields of an EtcdMemberTask that refer to volumes.
+// archiveTaskObject is an EtcdMemberTask that may refer to volumes.
 type archiveTaskObject struct {
-	Metadata objectMeta `json:"metadata"`
-	Spec     lax[struct {
-		ClusterRef lax[typedReference] `json:"clusterRef"`
-		Config     lax[struct {
-			Restore lax[struct {
-				Archive lax[string] `json:"archiveName"`
-			}] `json:"restore"`
-		}] `json:"config"`
-	}] `json:"spec"`
-	Status lax[struct {
-		Phase    lax[string] `json:"phase"`
-		Archives lax[[]lax[struct {
-			Name     lax[string]  `json:"name"`
-			Member   lax[string]  `json:"member"`
-			Location lax[string]  `json:"location"`
-			Created  lax[instant] `json:"createdAt"`
-		}]] `json:"archives"`
-		Members lax[[]lax[struct {
-			Claims lax[[]lax[struct {
-				Old lax[string] `json:"oldVolume"`
-				New lax[string] `json:"newVolume"`
-			}]] `json:"claims"`
-		}]] `json:"members"`
-	}] `json:"status"`
+	Metadata objectMeta                             `json:"metadata"`
+	Spec     lenient[v1alpha1.EtcdMemberTaskSpec]   `json:"spec"`
+	Status   lenient[v1alpha1.EtcdMemberTaskStatus] `json:"status"`
 }
 
 // names reports whether the task names a volume or snapshot in any way.
 func (t *archiveTaskObject) names(archive string) bool {
-	if t.Spec.Value.Config.Value.Restore.Value.Archive.Value == archive {
+	if r := t.Spec.Value.Config.Restore; r != nil && r.ArchiveName == archive {
 		return true
 	}
-	for _, a := range t.Status.Value.Archives.Value {
-		if a.Value.Location.Value == archive || a.Value.Name.Value == archive {
+	for _, a := range t.Status.Value.Archives {
+		if a.Location == archive || a.Name == archive {
 			return true
 		}
 	}
-	for _, m := range t.Status.Value.Members.Value {
-		for _, c := range m.Value.Claims.Value {
-			if c.Value.Old.Value == archive || c.Value.New.Value == archive {
+	for _, m := range t.Status.Value.Members {
+		for _, c := range m.Claims {
+			if c.OldVolume == archive || c.NewVolume == archive {
 				return true
 			}
 		}
@@ -168,7 +147,7 @@ func (s *archiveSet) archives(namespace string) []model.Archive {
 	for i := range all {
 		for j := range s.tasks {
 			t := &s.tasks[j]
-			if !v1alpha1.TaskPhase(t.Status.Value.Phase.Value).Finished() && t.Metadata.Namespace.Value == all[i].Cluster.Namespace && t.names(all[i].Name) {
+			if !t.Status.Value.Phase.Finished() && t.Metadata.Namespace.Value == all[i].Cluster.Namespace && t.names(all[i].Name) {
 				all[i].NeededBy = t.Metadata.Name.Value
 			}
 		}
@@ -242,9 +221,9 @@ func (s *archiveSet) addRecord(a *model.Archive, meta *objectMeta) bool {
 func (s *archiveSet) attributeByTask(a *model.Archive) bool {
 	for i := range s.tasks {
 		t := &s.tasks[i]
-		for _, kept := range t.Status.Value.Archives.Value {
-			if kept.Value.Location.Value == a.Name && t.Metadata.Namespace.Value == a.Cluster.Namespace {
-				setArchiveTask(a, t, kept.Value.Member.Value, time.Time(kept.Value.Created.Value))
+		for _, kept := range t.Status.Value.Archives {
+			if kept.Location == a.Name && t.Metadata.Namespace.Value == a.Cluster.Namespace {
+				setArchiveTask(a, t, kept)
 				return true
 			}
 		}
@@ -316,9 +295,9 @@ func (s *archiveSet) snapshot(o *volumeSnapshotObject) model.Archive {
 func (s *archiveSet) addArchivesFromTasks(all []model.Archive) []model.Archive {
 	for i := range s.tasks {
 		t := &s.tasks[i]
-		for _, kept := range t.Status.Value.Archives.Value {
-			a := model.Archive{Name: kept.Value.Location.Value, State: model.ArchiveUnknown, Recorded: true, Cluster: model.Key{Namespace: t.Metadata.Namespace.Value}}
-			setArchiveTask(&a, t, kept.Value.Member.Value, time.Time(kept.Value.Created.Value))
+		for _, kept := range t.Status.Value.Archives {
+			a := model.Archive{Name: kept.Location, State: model.ArchiveUnknown, Recorded: true, Cluster: model.Key{Namespace: t.Metadata.Namespace.Value}}
+			setArchiveTask(&a, t, kept)
 			switch at := slices.IndexFunc(all, func(b model.Archive) bool { return b.Name == a.Name && b.Cluster.Namespace == a.Cluster.Namespace }); {
 			case at < 0:
 				all = append(all, a)
@@ -331,8 +310,8 @@ func (s *archiveSet) addArchivesFromTasks(all []model.Archive) []model.Archive {
 }
 
 // setArchiveTask records the task that has kept an archive.
-func setArchiveTask(a *model.Archive, t *archiveTaskObject, member string, at time.Time) {
-	ref := t.Spec.Value.ClusterRef.Value
-	a.Cluster.Kind, a.Cluster.Name, a.Member = model.Kind(ref.Kind.Value), ref.Name.Value, member
-	a.Task, a.Time = t.Metadata.Name.Value, at
+func setArchiveTask(a *model.Archive, t *archiveTaskObject, kept v1alpha1.TaskArchive) {
+	ref := t.Spec.Value.ClusterRef
+	a.Cluster.Kind, a.Cluster.Name, a.Member = model.Kind(ref.Kind), ref.Name, kept.Member
+	a.Task, a.Time = t.Metadata.Name.Value, ptr.Deref(kept.CreatedAt, metav1.Time{}).Time
 }
