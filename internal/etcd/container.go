@@ -179,13 +179,6 @@ func FindContainer(cs []Container) int {
 	return -1
 }
 
-// UsedVolumes returns the given volumes that the container uses, with the data volume first. If the container uses none, all volumes are
-// returned. The result is empty if the data or the WAL is known to be on another volume, because the given volumes alone cannot preserve
-// the member.
-func (c Container) UsedVolumes(volumes []string) []string {
-	return c.readSettings().UsedVolumes(volumes)
-}
-
 var removesMember = regexp.MustCompile(`\bmember[\s\\'"]+remove\b|/cluster/member/remove|/v2/members/|/bitnami/scripts/etcd/prestop\.sh`)
 
 // RemovesMember reports whether a command removes a member: by etcdctl, by etcd's HTTP API, or as the script of Bitnami's image.

@@ -13,7 +13,7 @@ func TestUsedVolumesOfAShell(t *testing.T) {
 		"etcd --data-dir /var/lib/etcd& wait",
 	} {
 		c := Container{Name: "etcd", Command: []string{"/bin/sh", "-ec", script}, Mounts: []Mount{{Volume: "data", Path: "/var/lib/etcd"}}}
-		if got := c.UsedVolumes([]string{"data"}); !slices.Equal(got, []string{"data"}) {
+		if got := c.readSettings().UsedVolumes([]string{"data"}); !slices.Equal(got, []string{"data"}) {
 			t.Errorf("%s: its data is on %v", script, got)
 		}
 	}
@@ -23,7 +23,7 @@ func TestUsedVolumesOfAShell(t *testing.T) {
 func TestUsedVolumesByPod(t *testing.T) {
 	c := Container{Name: "etcd", Command: []string{"etcd", "--data-dir=/var/etcd/db/$(POD_NAME)", "--wal-dir=/wal/$(POD_NAME)"},
 		Mounts: []Mount{{Volume: "wal", Path: "/wal"}, {Volume: "db", Path: "/var/etcd/db"}}}
-	if got := c.UsedVolumes([]string{"wal", "db"}); !slices.Equal(got, []string{"db", "wal"}) {
+	if got := c.readSettings().UsedVolumes([]string{"wal", "db"}); !slices.Equal(got, []string{"db", "wal"}) {
 		t.Errorf("%v", got)
 	}
 }
@@ -34,7 +34,7 @@ func TestDataVolumeWithoutFlags(t *testing.T) {
 		{"journal", "state"}: "state", {"etcd-wal", "etcd"}: "etcd", {"data", "wal"}: "data", {"catalog", "other"}: "catalog", {"wal", "log"}: "wal",
 	} {
 		c := Container{Args: []string{"--config-file=/etc/etcd.yaml"}, Mounts: []Mount{{Volume: volumes[0], Path: "/a"}, {Volume: volumes[1], Path: "/b"}}}
-		if got := c.UsedVolumes(volumes[:]); len(got) != 2 || got[0] != want {
+		if got := c.readSettings().UsedVolumes(volumes[:]); len(got) != 2 || got[0] != want {
 			t.Errorf("%v: %v, want %s first", volumes, got, want)
 		}
 	}

@@ -1,6 +1,6 @@
 // Package etcd is a client for single etcd members. A Client talks to exactly one member, and returns typed errors, which functions such as
 // IsNoLeader and IsPermissionDenied classify. The plugin, the controller and the agent use this package for all calls to etcd.
-// FindContainer and Container.UsedVolumes find etcd and its data in a pod.
+// FindContainer finds etcd in a pod.
 //
 // The package uses the generated stubs of etcd's v3 API instead of etcd's client library. That library opens a new TLS connection for every
 // Status and HashKV call, retries calls up to a hundred times, and spreads calls over endpoints. A Client keeps one connection, tries once,

@@ -14,9 +14,9 @@ import (
 )
 
 // readSettings returns the settings that follow from the container alone.
-func (c Container) readSettings(volumes ...string) podspec.Settings {
+func (c Container) readSettings() podspec.Settings {
 	// The image is left out, because the pod may override the image's working directory.
-	full, set := &corev1.Container{Name: c.Name, Command: c.Command, Args: c.Args}, &appsv1.StatefulSet{}
+	full := &corev1.Container{Name: c.Name, Command: c.Command, Args: c.Args}
 	for _, e := range c.Env {
 		var v corev1.EnvVar
 		if v.Name, v.Value, _ = strings.Cut(e, "="); v.Value == "" {
@@ -27,11 +27,7 @@ func (c Container) readSettings(volumes ...string) podspec.Settings {
 	for _, m := range c.Mounts {
 		full.VolumeMounts = append(full.VolumeMounts, corev1.VolumeMount{Name: m.Volume, MountPath: m.Path})
 	}
-	set.Spec.VolumeClaimTemplates = make([]corev1.PersistentVolumeClaim, len(volumes))
-	for i, name := range volumes {
-		set.Spec.VolumeClaimTemplates[i].Name = name
-	}
-	return podspec.Read(podspec.Pod{Set: set, Container: full})
+	return podspec.Read(podspec.Pod{Set: &appsv1.StatefulSet{}, Container: full})
 }
 
 // Flags returns the names of the flags, without dashes, that the container sets in its command, its arguments and ETCD_ variables.
@@ -54,9 +50,6 @@ func (c Container) variable(name string) string {
 
 // FlagAnywhere is like Flag, but also reads shell commands and expands variables. The value contains a $ if a variable is unknown.
 func (c Container) FlagAnywhere(name string) string { return c.readSettings().Given.Get(name) }
-
-// FlagVariable returns the name of the variable that sets a flag, such as ETCD_DATA_DIR.
-func FlagVariable(flag string) string { return podspec.Variable(flag) }
 
 // ChangeFlags removes and sets flags in a container's command and arguments. The flags to set have the form NAME=VALUE. ChangeFlags fails
 // for a shell command, whose text cannot be changed safely.

@@ -76,7 +76,7 @@ func (c *checker) check(full bool) (*Survey, error) {
 
 	s.ClusterID, s.MemberID = etcd.ID(log.metadata.GetClusterID()), etcd.ID(log.metadata.GetNodeID())
 	s.Term, s.LastIndex = last.term, last.index
-	s.Commit, s.VoteTerm = log.state.GetCommit(), log.state.GetTerm()
+	s.Commit = log.state.GetCommit()
 	s.SnapshotIndex, s.TornTail, s.Terms = start.index, log.torn, log.committedTerms()
 	s.V2Request = log.v2After(log.newest()) // etcd since 3.7 starts there
 	s.V2Keys = log.v2KeysInSnapshot || log.v2Write > start.index

@@ -42,8 +42,6 @@ type Survey struct {
 	Term, LastIndex uint64
 	// Commit is the last entry that the log records as committed. Later ones may be committed, too.
 	Commit uint64
-	// VoteTerm is the last term that the member knows, at least Term.
-	VoteTerm uint64
 	// SnapshotIndex is the newest snapshot of the log, 0 if there is none.
 	SnapshotIndex uint64
 	// ConsistentIndex and ConsistentTerm identify the last entry that the database has applied. They are 0 if there is none.
@@ -72,9 +70,6 @@ type Survey struct {
 	DBSize int64
 	// DBSizeInUse is the size without free pages, in bytes. It is 0 unless every page was checked, as Full does.
 	DBSizeInUse int64
-	// StorageVersion is the database's storage version, for example "3.7.0". It is empty before etcd 3.6, and until etcd first writes the
-	// version.
-	StorageVersion string
 	// Members and Removed are the membership that is stored in the database, ordered by ID.
 	Members []etcd.Member
 	Removed []etcd.ID
@@ -91,7 +86,6 @@ func (s *Survey) add(d *backend.Facts) {
 	s.ConsistentIndex, s.ConsistentTerm = d.ConsistentIndex, d.ConsistentTerm
 	s.Revision, s.CompactRevision = d.Revision, d.CompactRevision
 	s.DBSize, s.DBSizeInUse = d.DBSize, d.DBSizeInUse
-	s.StorageVersion = d.StorageVersion
 	s.Members, s.Removed, s.Alarms = d.Members, d.Removed, d.Alarms
 }
 
@@ -143,7 +137,7 @@ func CheckFile(ctx context.Context, path string) (*Survey, error) {
 // The hashes of two members are comparable if their revisions and their compact revisions are equal. The exception is a running member that
 // has compacted at exactly that revision since starting. Such a member returns the hash from that compaction.
 //
-// Hash returns the same errors as Full, and also ErrCompacted and ErrFutureRevision.
+// Hash returns the same errors as Full, and also keyhash.ErrCompacted and keyhash.ErrFutureRevision.
 func Hash(ctx context.Context, p Paths, revision int64) (hash uint32, compactRevision, hashRevision int64, err error) {
 	c := &checker{ctx: ctx, open: openFile, paths: p}
 	b, err := c.openDatabase(p.database())

@@ -14,6 +14,7 @@ import (
 	bolt "go.etcd.io/bbolt"
 	"golang.org/x/sys/unix"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/keyhash"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 )
 
@@ -41,9 +42,9 @@ func TestSurvey(t *testing.T) {
 	}
 	want := &Survey{
 		ClusterID: clusterID, MemberID: selfID,
-		Term: 2, LastIndex: 403, Commit: 403, VoteTerm: 2, SnapshotIndex: 303,
+		Term: 2, LastIndex: 403, Commit: 403, SnapshotIndex: 303,
 		ConsistentIndex: 403, ConsistentTerm: 2, Revision: 402, CompactRevision: 100,
-		StorageVersion: "3.7.0", Origin: 0xae7ee73742c3cf2d, Terms: []Term{{2, 1, 403}},
+		Origin: 0xae7ee73742c3cf2d, Terms: []Term{{2, 1, 403}},
 		Members: []etcd.Member{
 			{ID: 0xa1, Name: "m0", PeerURLs: []string{"https://m0:2380"}},
 			{ID: 0xa2, Name: "m1", PeerURLs: []string{"https://m1:2380"}},
@@ -128,10 +129,10 @@ func TestHash(t *testing.T) {
 			t.Errorf("at %d: %+v, %v, etcd says %+v", revision, got, err, w)
 		}
 	}
-	if _, _, _, err := Hash(t.Context(), p, 99); !errors.Is(err, ErrCompacted) {
+	if _, _, _, err := Hash(t.Context(), p, 99); !errors.Is(err, keyhash.ErrCompacted) {
 		t.Error(err)
 	}
-	if _, _, _, err := Hash(t.Context(), p, 403); !errors.Is(err, ErrFutureRevision) {
+	if _, _, _, err := Hash(t.Context(), p, 403); !errors.Is(err, keyhash.ErrFutureRevision) {
 		t.Error(err)
 	}
 	if _, _, _, err := Hash(t.Context(), Paths{Data: t.TempDir()}, 0); !errors.Is(err, ErrNoData) {

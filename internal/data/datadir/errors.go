@@ -3,8 +3,6 @@ package datadir
 import (
 	"errors"
 	"fmt"
-
-	"github.com/etcdmember/kubectl-etcdmember/internal/data/keyhash"
 )
 
 // Parts of a data directory.
@@ -55,8 +53,4 @@ var (
 	ErrNoData = errors.New("there is no member's data")
 	// ErrForeign means that the data directory contains only files that are not etcd's, so the path may be wrong.
 	ErrForeign = errors.New("the directory has no member's data, but other files")
-	// ErrCompacted says that the requested revision has been compacted.
-	ErrCompacted = keyhash.ErrCompacted
-	// ErrFutureRevision says that the data has not reached the requested revision.
-	ErrFutureRevision = keyhash.ErrFutureRevision
 )

@@ -56,7 +56,7 @@ func (c *Server) readCauses(ctx context.Context, s *Set, clusters map[model.Key]
 			}
 		} else {
 			for _, used := range o.usedClaims() {
-				r.volume(ctx, claims[o.Metadata.Namespace.Value+"/"+used.claim])
+				r.volume(ctx, claims[o.Metadata.Namespace.Value+"/"+used])
 			}
 		}
 	}

@@ -124,17 +124,17 @@ func (c *cluster) claimTemplates() []string {
 
 // claim adds the facts from the PVCs that a member's pod uses. If the member has no pod, the PVC names are derived from the templates.
 func (b *builder) claim(c *cluster, m *model.Member, p *podObject, templates []string) {
-	var claims []podClaim
+	var claims []string
 	if p != nil {
 		claims = p.usedClaims()
 		m.Unclaimed = len(claims) == 0 && !isMalformed(p.Spec.Value.Volumes)
 	} else {
 		for _, t := range templates {
-			claims = append(claims, podClaim{t, model.ClaimName(t, m.Pod)})
+			claims = append(claims, model.ClaimName(t, m.Pod))
 		}
 	}
-	for i, c1 := range claims {
-		o := b.claimsByName[c.Key.Namespace+"/"+c1.claim]
+	for i, name := range claims {
+		o := b.claimsByName[c.Key.Namespace+"/"+name]
 		switch {
 		case o == nil && i == 0:
 			m.NoClaim = b.claimsRead[c.Key]

@@ -88,8 +88,8 @@ type loggedPod struct {
 	peerURL string
 	// containers lists the container names, starting with the etcd container.
 	containers []string
-	// member is true if the pod may run etcd. failing is true if a container has restarted or is not ready.
-	member, failing bool
+	// failing is true if a container has restarted or is not ready.
+	failing bool
 }
 
 // podIndex indexes pods by the words of their names. Members are also indexed by the last words of their names.
@@ -106,13 +106,14 @@ var word = regexp.MustCompile(`[a-z]+|[0-9]+`)
 func words(name string) []string { return word.FindAllString(strings.ToLower(name), -1) }
 func joined(name string) string  { return strings.Join(words(name), "-") }
 
+// add indexes a pod. member is true if the pod may run etcd.
 func (x *podIndex) add(namespace, name string, p model.Pod, member bool, containers ...string) {
 	key := joined(name)
 	if slices.ContainsFunc(x.byName[key], func(o *loggedPod) bool { return o.namespace == namespace && o.name == name }) {
 		return
 	}
 	pod := &loggedPod{
-		namespace: namespace, name: name, peerURL: p.Host.PeerURLs, member: member, failing: !p.Etcd.Ready || p.Etcd.Restarts > 0 || p.Other.Name != "",
+		namespace: namespace, name: name, peerURL: p.Host.PeerURLs, failing: !p.Etcd.Ready || p.Etcd.Restarts > 0 || p.Other.Name != "",
 		containers: slices.DeleteFunc(append([]string{p.Etcd.Name}, containers...), func(c string) bool { return c == "" }),
 	}
 	x.byName[key], x.namespaces[namespace] = append(x.byName[key], pod), true

@@ -151,14 +151,10 @@ func (o *podObject) hasDataOnEmptyDir(runs *corev1.Container, settings podspec.S
 	return len(volumes) > 0 && len(settings.UsedVolumes(volumes)) > 0
 }
 
-// podClaim pairs a PVC with the name of the pod volume that refers to the PVC. In a StatefulSet's pod, the volume has the name of the
-// volume claim template.
-type podClaim struct{ volume, claim string }
-
 // usedClaims returns the PVCs that the etcd container uses, starting with the data PVC. If these cannot be determined, the PVCs of the
 // whole pod are returned. If etcd uses PVCs from the StatefulSet's templates, other PVCs are excluded, because all pods share them
 // (spec.volumes of an Etcd).
-func (o *podObject) usedClaims() []podClaim {
+func (o *podObject) usedClaims() []string {
 	c, _ := access.EtcdContainer(o.Spec.Value.Containers)
 	claims := map[string]string{}
 	var volumes, made []string
@@ -176,9 +172,9 @@ func (o *podObject) usedClaims() []podClaim {
 	if len(names) == 0 {
 		names = settings.UsedVolumes(volumes)
 	}
-	var used []podClaim
+	var used []string
 	for _, v := range names {
-		used = append(used, podClaim{v, claims[v]})
+		used = append(used, claims[v])
 	}
 	return used
 }

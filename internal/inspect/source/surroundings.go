@@ -54,7 +54,7 @@ func (c *Server) ReadSurroundings(ctx context.Context, s *Set, namespace string)
 			r.node(ctx, node)
 		}
 		for _, used := range o.usedClaims() {
-			waiting[o.Metadata.Namespace.Value+"/"+used.claim] = o.Status.Value.Phase == "Pending"
+			waiting[o.Metadata.Namespace.Value+"/"+used] = o.Status.Value.Phase == "Pending"
 		}
 	}
 	for i := range s.claims {

@@ -18,6 +18,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -55,7 +56,7 @@ func upgraded(container map[string]any, u *v1alpha1.Upgrade) (map[string]any, er
 	var gone []string
 	for _, f := range slices.Concat(u.RemoveFlags, u.SetFlags) {
 		name, _, _ := strings.Cut(f, "=")
-		gone = append(gone, etcd.FlagVariable(name))
+		gone = append(gone, podspec.Variable(name))
 	}
 	env = slices.DeleteFunc(env, func(e any) bool {
 		v, _ := e.(map[string]any)
