@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
@@ -171,11 +170,7 @@ func (r *ActionReconciler) queryMembers(ctx context.Context, key model.Key) (*mo
 	if err != nil {
 		return nil, err
 	}
-	objects := []runtime.Object{spec.Object}
-	for i := range members {
-		objects = append(objects, &members[i])
-	}
-	c, err := modelOf(time.Now(), key, objects...)
+	c, err := modelOf(time.Now(), key, members, spec.Object)
 	if err != nil {
 		return nil, err
 	}

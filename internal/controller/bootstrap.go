@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -70,9 +71,7 @@ func (r *BootstrapReconciler) SetupWithManager(mgr manager.Manager) error {
 				return a.UID != b.UID || a.Status.ClusterID != b.Status.ClusterID || (a.Spec.Bootstrap == nil) != (b.Spec.Bootstrap == nil)
 			},
 		})).
-		Watches(newRecordMeta(), recordToCluster, builder.WithPredicates(predicate.Funcs{
-			UpdateFunc: func(e event.UpdateEvent) bool { return predicate.AnnotationChangedPredicate{}.Update(e) },
-		}), builder.OnlyMetadata).
+		Watches(newRecordMeta(), recordToCluster, builder.WithPredicates(predicate.AnnotationChangedPredicate{}), builder.OnlyMetadata).
 		WithOptions(controller.TypedOptions[model.Key]{MaxConcurrentReconciles: 2}).
 		Complete(r)
 	if err != nil {
@@ -183,10 +182,8 @@ func (r *BootstrapReconciler) bootstrap(ctx context.Context, cached *core.Cluste
 		return nil // The requested bootstrap is already complete.
 	}
 	if err := givePermits(ctx, p, spec.Set); err != nil {
-		if _, failed := p.RecordExisting(ctx, err, time.Now()); failed != nil {
-			return failed
-		}
-		return err
+		_, failed := p.RecordExisting(ctx, err, time.Now())
+		return cmp.Or(failed, err)
 	}
 	r.events.Eventf(spec.Set, nil, corev1.EventTypeNormal, reasonBootstrapPermitted, "Bootstrap", "Permitted %s to bootstrap a cluster once. "+
 		"The permit is recorded in ConfigMap %s", strings.Join(c.Members, ", "), p.Record.GetName())

@@ -130,10 +130,7 @@ func (r *ConditionsReconciler) clusterWithHeartbeats(now time.Time, key model.Ke
 	if spec != nil {
 		objects = append(objects, spec.Object)
 	}
-	for i := range members {
-		objects = append(objects, &members[i])
-	}
-	if c, err = modelOf(now, key, objects...); err != nil {
+	if c, err = modelOf(now, key, members, objects...); err != nil {
 		return nil, 0, false, err
 	}
 	beats := map[string]model.Fact[time.Time]{}

@@ -8,7 +8,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
@@ -101,11 +100,7 @@ func (r *defragScheduler) createScheduledTask(ctx context.Context, key model.Key
 	if err != nil {
 		return err
 	}
-	objects := []runtime.Object{workload}
-	for i := range members {
-		objects = append(objects, &members[i])
-	}
-	c, err := modelOf(r.now(), key, objects...)
+	c, err := modelOf(r.now(), key, members, workload)
 	if err == nil && len(members) == 0 && c.Wanted.Or(0) > 0 {
 		err = fmt.Errorf("the cluster has no EtcdMembers. Create them with '%s'", advice.Plugin("adopt").For(key))
 	}

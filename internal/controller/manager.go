@@ -51,23 +51,21 @@ func NewManager(cfg *rest.Config, o ManagerOptions) (manager.Manager, error) {
 			return nil, fmt.Errorf("making the controller's scheme: %w", err)
 		}
 	}
-	duration, deadline, retry := leaseDuration, renewDeadline, retryPeriod
-	yes := true
 	mgr, err := manager.New(cfg, manager.Options{
 		Scheme:                        scheme,
 		LeaderElection:                o.LeaderElection,
 		LeaderElectionID:              LeaderElectionID,
 		LeaderElectionNamespace:       o.LeaderElectionNamespace,
 		LeaderElectionReleaseOnCancel: true, // This is safe because the process exits when the manager stops.
-		LeaseDuration:                 &duration,
-		RenewDeadline:                 &deadline,
-		RetryPeriod:                   &retry,
+		LeaseDuration:                 new(leaseDuration),
+		RenewDeadline:                 new(renewDeadline),
+		RetryPeriod:                   new(retryPeriod),
 		Metrics:                       metricsserver.Options{BindAddress: o.MetricsAddress},
 		HealthProbeBindAddress:        o.ProbeAddress,
 		Cache:                         CacheOptions(o.Namespaces),
 		NewCache:                      newCache,
 		Client:                        ClientOptions(),
-		Controller:                    config.Controller{RecoverPanic: &yes, SkipNameValidation: &yes},
+		Controller:                    config.Controller{RecoverPanic: new(true), SkipNameValidation: new(true)},
 	})
 	if core.IsNoKind(err) {
 		return nil, fmt.Errorf("the API server does not know EtcdMembers and EtcdMemberTasks; install them first, for example with '%s': %w",

@@ -175,7 +175,7 @@ func TestMetricsOfWorkloads(t *testing.T) {
 	}
 	m := votingMember(v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindEtcd, Name: "main"}, 0, v1alpha1.SubStateLeader)
 	key := model.Key{Namespace: "n", Kind: model.KindEtcd, Name: "main"}
-	c, err := modelOf(now, key, etcd, &m)
+	c, err := modelOf(now, key, nil, etcd, &m)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -141,10 +141,7 @@ func lastComparisons(key model.Key, members []v1alpha1.EtcdMember, tasks []v1alp
 	if len(objects) == 0 && !slices.ContainsFunc(members, func(m v1alpha1.EtcdMember) bool { return m.Status.LastComparison != nil }) {
 		return all, nil
 	}
-	for i := range members {
-		objects = append(objects, &members[i])
-	}
-	cluster, err := modelOf(time.Now(), key, objects...)
+	cluster, err := modelOf(time.Now(), key, members, objects...)
 	if err != nil {
 		return nil, err
 	}

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -63,11 +62,7 @@ func (r *resultsReconciler) proveEqual(ctx context.Context, key model.Key, membe
 	if err != nil || !spec.HasMembers() {
 		return nil, errors.Join(errors.New("the cluster has no running members"), err)
 	}
-	objects := []runtime.Object{spec.Object}
-	for i := range members {
-		objects = append(objects, &members[i])
-	}
-	c, err := modelOf(time.Now(), key, objects...)
+	c, err := modelOf(time.Now(), key, members, spec.Object)
 	if err != nil {
 		return nil, err
 	}

@@ -2,6 +2,7 @@ package etcd
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -62,10 +63,8 @@ func parseAlarm(text string) (Alarm, bool) {
 // OwnAlarms returns the names of the alarms that concern the member or name no member, without duplicates.
 func OwnAlarms(alarms []Alarm, member ID) []string {
 	var own []string
-	seen := map[string]bool{}
 	for _, alarm := range alarms {
-		if (alarm.Member == member || alarm.Member == 0) && !seen[alarm.Type] {
-			seen[alarm.Type] = true
+		if (alarm.Member == member || alarm.Member == 0) && !slices.Contains(own, alarm.Type) {
 			own = append(own, alarm.Type)
 		}
 	}

@@ -140,15 +140,7 @@ func (c *Client) MemberList(ctx context.Context, consistency Consistency) (Heade
 			ID: ID(m.GetID()), Name: m.GetName(), PeerURLs: m.GetPeerURLs(), ClientURLs: m.GetClientURLs(), Learner: m.GetIsLearner(),
 		})
 	}
-	slices.SortFunc(members, func(a, b Member) int {
-		switch {
-		case a.ID < b.ID:
-			return -1
-		case a.ID > b.ID:
-			return 1
-		}
-		return 0
-	})
+	slices.SortFunc(members, func(a, b Member) int { return cmp.Compare(a.ID, b.ID) })
 	return headerOf(r.GetHeader()), members, nil
 }
 

@@ -130,9 +130,8 @@ func namespaces(objects []unstructured.Unstructured) string {
 
 // deleteCRD deletes a CustomResourceDefinition if it has not changed since it was checked.
 func (o Options) deleteCRD(ctx context.Context, c *unstructured.Unstructured) error {
-	uid, rv := c.GetUID(), c.GetResourceVersion()
 	err := o.Client.Resource(crdResource).Delete(ctx, c.GetName(), metav1.DeleteOptions{
-		Preconditions: &metav1.Preconditions{UID: &uid, ResourceVersion: &rv},
+		Preconditions: &metav1.Preconditions{UID: new(c.GetUID()), ResourceVersion: new(c.GetResourceVersion())},
 		DryRun:        o.DryRun.Options(),
 	})
 	switch {

@@ -218,18 +218,23 @@ func (f *File) Read() (*Record, error) {
 
 // Writable returns an error if the record can't be written now.
 func (f *File) Writable() error {
-	if err := os.MkdirAll(f.Dir, 0o700); err != nil {
-		return fmt.Errorf("writing the agent's record: %w", err)
-	}
-	probe, err := os.OpenFile(f.path()+".tmp", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
-	if err != nil {
-		return fmt.Errorf("writing the agent's record: %w", err)
-	}
-	_, err = probe.Write([]byte("{}\n"))
-	if err = errors.Join(err, probe.Sync(), probe.Close()); err != nil {
+	if err := f.writeNext([]byte("{}\n")); err != nil {
 		return fmt.Errorf("writing the agent's record: %w", err)
 	}
 	return nil
+}
+
+// writeNext writes and syncs the temporary file, which can then replace the record.
+func (f *File) writeNext(data []byte) error {
+	if err := os.MkdirAll(f.Dir, 0o700); err != nil {
+		return err
+	}
+	file, err := os.OpenFile(f.path()+".tmp", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = file.Write(data)
+	return errors.Join(err, file.Sync(), file.Close())
 }
 
 // Write replaces the record atomically, so that a crash leaves either the old or the new record. An unchanged record is not written.
@@ -242,18 +247,9 @@ func (f *File) Write(r *Record) error {
 	if was, err := os.ReadFile(f.path()); err == nil && string(was) == string(data) {
 		return nil
 	}
-	if err := os.MkdirAll(f.Dir, 0o700); err != nil {
-		return fmt.Errorf("writing the agent's record: %w", err)
-	}
-	next := f.path() + ".tmp"
-	file, err := os.OpenFile(next, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
-	if err != nil {
-		return fmt.Errorf("writing the agent's record: %w", err)
-	}
-	_, err = file.Write(data)
-	err = errors.Join(err, file.Sync(), file.Close())
+	err = f.writeNext(data)
 	if err == nil {
-		err = os.Rename(next, f.path())
+		err = os.Rename(f.path()+".tmp", f.path())
 	}
 	if err == nil {
 		err = disk.Sync(f.Dir)

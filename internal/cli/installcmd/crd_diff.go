@@ -14,7 +14,7 @@ import (
 )
 
 func newCRDDiffCommand(f *invocation.Factory) *cobra.Command {
-	cmd := &cobra.Command{
+	return &cobra.Command{
 		Use:   "diff [NAME...]",
 		Short: "Show what 'crd install' would change",
 		Long: `Show what 'crd install' would change in the cluster, as a unified diff. A CustomResourceDefinition that is not installed is shown
@@ -38,7 +38,6 @@ Exit codes:
 			return printDiff(cmd.Context(), f.Out, crds.Diff)
 		},
 	}
-	return cmd
 }
 
 // printDiff prints a diff. If the diff is not empty, the returned error has the exit code ExitFindings.

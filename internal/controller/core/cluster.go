@@ -104,13 +104,9 @@ func UnfinishedTasks(ctx context.Context, c client.Reader, key model.Key, opts .
 	if err := c.List(ctx, list, opts...); err != nil {
 		return nil, fmt.Errorf("listing the EtcdMemberTasks of %s in namespace %s: %w", key.Resource(), key.Namespace, err)
 	}
-	var out []v1alpha1.EtcdMemberTask
-	for _, t := range list.Items {
-		if KeyOf(t.Namespace, t.Spec.ClusterRef) == key && !t.Status.Phase.Finished() {
-			out = append(out, t)
-		}
-	}
-	return out, nil
+	return slices.DeleteFunc(list.Items, func(t v1alpha1.EtcdMemberTask) bool {
+		return KeyOf(t.Namespace, t.Spec.ClusterRef) != key || t.Status.Phase.Finished()
+	}), nil
 }
 
 // taskWithMember returns the name of a task that includes the member, or an empty string if there is none.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -280,12 +281,7 @@ func (h *Heartbeats) livenessOf(m *v1alpha1.EtcdMember) (Liveness, time.Duration
 	if h.watching.IsZero() {
 		return Undecided, ProbeEvery
 	}
-	base := b.first
-	for _, t := range []time.Time{b.changed, h.watching} {
-		if t.After(base) {
-			base = t
-		}
-	}
+	base := slices.MaxFunc([]time.Time{b.first, b.changed, h.watching}, time.Time.Compare)
 	switch left, soon := lostAfter-now.Sub(base), heartbeatGracePeriod-now.Sub(p.noticed); {
 	case left < 0 && soon > 0:
 		return Undecided, soon // The agent has just published, so a heartbeat should follow.
@@ -298,7 +294,7 @@ func (h *Heartbeats) livenessOf(m *v1alpha1.EtcdMember) (Liveness, time.Duration
 	}
 }
 
-// isLeaseUnchanged reads the Lease from the API server, and reports whether the renewal time matches the watched state. Call confirm before
+// isLeaseUnchanged reads the Lease from the API server, and reports whether the renewal time matches the watched state. Call it before
 // reporting a publisher as lost.
 func (h *Heartbeats) isLeaseUnchanged(ctx context.Context, member types.NamespacedName) (bool, error) {
 	name := leaseOf(member)
@@ -310,8 +306,7 @@ func (h *Heartbeats) isLeaseUnchanged(ctx context.Context, member types.Namespac
 	h.mu.Lock()
 	watched := h.leases[name].renewed
 	h.mu.Unlock()
-	same := (lease.Spec.RenewTime == nil && watched == nil) || (lease.Spec.RenewTime != nil && lease.Spec.RenewTime.Equal(watched))
-	return same, nil
+	return lease.Spec.RenewTime.Equal(watched), nil
 }
 
 // leaseOf returns the name of a member's heartbeat Lease.

@@ -6,22 +6,18 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
 )
 
 // names are the fields, in lower case, that name an object, a member, an address or an image. They are kept exactly, in objects and in facts.
-var names = func() map[string]bool {
-	all := map[string]bool{}
-	for field := range strings.FieldsSeq(`
-		name namespace uid generatename kind apiversion resourceversion nodename podname claimname volumename storageclassname serviceaccountname servicename
-		secretname image imageid containerid hostip podip ip volumehandle driver holderidentity etcdname volumeclaimtemplate membernameprefix storageclass
-		pod listedas address urls external owneruid claimuid id clusterid memberid leader peerurls clienturls endpoint node zone claim volume handle
-		attributesclass currentattributesclass owner service casecret clientsecret loginsecret serversecret restoredby task
-		missingpeerservice unmatchedpeerservice
-	`) {
-		all[field] = true
-	}
-	return all
-}()
+var names = sets.New(strings.Fields(`
+	name namespace uid generatename kind apiversion resourceversion nodename podname claimname volumename storageclassname serviceaccountname servicename
+	secretname image imageid containerid hostip podip ip volumehandle driver holderidentity etcdname volumeclaimtemplate membernameprefix storageclass
+	pod listedas address urls external owneruid claimuid id clusterid memberid leader peerurls clienturls endpoint node zone claim volume handle
+	attributesclass currentattributesclass owner service casecret clientsecret loginsecret serversecret restoredby task
+	missingpeerservice unmatchedpeerservice
+`)...)
 
 // ourAnnotations matches the annotations that configure or describe members. Other annotations can contain anything, even a whole object.
 var ourAnnotations = pattern(`^([\w.-]+\.)?(gardener\.cloud|etcdmember\.github\.io)/|^(pv|volume|volume\.beta)\.kubernetes\.io/|^kubernetes\.io/config\.`)
@@ -41,7 +37,7 @@ func (r *Redactor) KeepNames(document any) {
 // isName reports whether a field's value is a name. A value that contains credentials is not a name.
 func isName(field, s string) bool {
 	field = strings.ToLower(field)
-	naming := (names[field] && !strings.Contains(s, "://")) || addresses[field]
+	naming := (names.Has(field) && !strings.Contains(s, "://")) || addresses[field]
 	return naming && nameLike().MatchString(s) && !strings.Contains(strings.Replace(s, "@sha256:", "", 1), "@")
 }
 

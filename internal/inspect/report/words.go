@@ -7,6 +7,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
 )
 
 //go:embed words.txt
@@ -14,13 +16,7 @@ var wordList string
 
 // vocabulary is the allow-list of words. The words come from the messages and fields of etcd, the backup sidecar, Kubernetes and this
 // project.
-var vocabulary = sync.OnceValue(func() map[string]bool {
-	words := map[string]bool{}
-	for word := range strings.FieldsSeq(wordList) {
-		words[word] = true
-	}
-	return words
-})
+var vocabulary = sync.OnceValue(func() sets.Set[string] { return sets.New(strings.Fields(wordList)...) })
 
 var (
 	// number is a number, a date, a time, a version or a range.
@@ -94,7 +90,7 @@ func (r *Redactor) hasOnlyKnownParts(word string) bool {
 }
 
 func (r *Redactor) isKnownPart(s string) bool {
-	knownWord := len(s) == 1 || r.isKnownName(s) || vocabulary()[strings.ToLower(s)]
+	knownWord := len(s) == 1 || r.isKnownName(s) || vocabulary().Has(strings.ToLower(s))
 	if knownWord || number().MatchString(s) || amount().MatchString(s) || apiVersion().MatchString(s) {
 		return true
 	}
@@ -105,7 +101,7 @@ func (r *Redactor) isKnownPart(s string) bool {
 		return false
 	}
 	for _, word := range camelCase(s) {
-		if !vocabulary()[strings.ToLower(word)] {
+		if !vocabulary().Has(strings.ToLower(word)) {
 			return false
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -26,7 +27,7 @@ const onlyOnce = "a cluster is bootstrapped only once, so nothing was changed"
 
 // CheckRecord refuses a record that does not let this bootstrap continue.
 func (c Cluster) CheckRecord(record *unstructured.Unstructured) error {
-	name, data, namespace := objectName(record), Data(record), c.Key.Namespace
+	name, data, namespace := kubeapi.ObjectName(record), Data(record), c.Key.Namespace
 	switch {
 	case !IsRecord(record, c.Key):
 		return refusef("%s in namespace %s exists and is not the bootstrap record of %s, so nothing was changed. The ConfigMap has label %s=%q and %s %q. "+
@@ -73,10 +74,10 @@ func (c Cluster) CheckMember(m, record *unstructured.Unstructured) error {
 	case used != "" && used == permit:
 		// The permit was used in this bootstrap, which was interrupted.
 	case used != "":
-		return existsf("%s in namespace %s has used bootstrap permit %s: %s. %s", objectName(m), namespace, used, onlyOnce, c.HowToOverrule())
+		return existsf("%s in namespace %s has used bootstrap permit %s: %s. %s", kubeapi.ObjectName(m), namespace, used, onlyOnce, c.HowToOverrule())
 	case id != "" || cluster != "":
 		return existsf("%s in namespace %s has been member %s of cluster %s: %s. %s",
-			objectName(m), namespace, orUnknown(id), orUnknown(cluster), onlyOnce, c.HowToOverrule())
+			kubeapi.ObjectName(m), namespace, cmp.Or(id, "unknown"), cmp.Or(cluster, "unknown"), onlyOnce, c.HowToOverrule())
 	}
 	given, has, _ := unstructured.NestedMap(m.Object, "spec", "bootstrap")
 	if !has {
@@ -85,7 +86,7 @@ func (c Cluster) CheckMember(m, record *unstructured.Unstructured) error {
 	members, _, _ := unstructured.NestedStringSlice(given, "initialCluster")
 	if given["permit"] != permit || !slices.Equal(slices.Sorted(slices.Values(members)), slices.Sorted(slices.Values(c.Members))) {
 		return refusef("%s in namespace %s has the permit of another bootstrap in spec.bootstrap (%v, with %s), so nothing was changed. "+
-			"If that bootstrap never finished, delete the EtcdMember, which deletes no data, and adopt again", objectName(m), namespace, given["permit"], plural.Enumerate(members))
+			"If that bootstrap never finished, delete the EtcdMember, which deletes no data, and adopt again", kubeapi.ObjectName(m), namespace, given["permit"], plural.Enumerate(members))
 	}
 	return nil
 }
@@ -101,13 +102,4 @@ func (c Cluster) Bootstrap(record *unstructured.Unstructured) map[string]any {
 		bootstrap["permit"] = permit
 	}
 	return bootstrap
-}
-
-func orUnknown(s string) string {
-	return cmp.Or(s, "unknown")
-}
-
-// objectName is how kubectl names an object.
-func objectName(obj *unstructured.Unstructured) string {
-	return strings.ToLower(obj.GroupVersionKind().GroupKind().String()) + "/" + obj.GetName()
 }

@@ -180,7 +180,7 @@ func (p *Procedure) previewPermit(ctx context.Context, c Cluster, record, member
 	}
 	with := member.DeepCopy()
 	if err := unstructured.SetNestedMap(with.Object, c.Bootstrap(record), "spec", "bootstrap"); err != nil {
-		return nil, false, fmt.Errorf("writing spec.bootstrap of %s: %w", objectName(member), err)
+		return nil, false, fmt.Errorf("writing spec.bootstrap of %s: %w", kubeapi.ObjectName(member), err)
 	}
 	if p.Simulate {
 		return with, true, nil
@@ -193,7 +193,7 @@ func (p *Procedure) previewPermit(ctx context.Context, c Cluster, record, member
 	after, err = p.Writer.Client.Resource(v1alpha1.EtcdMemberResource).Namespace(c.Key.Namespace).
 		Create(ctx, with, metav1.CreateOptions{FieldManager: p.Writer.PermitManager(), DryRun: p.Writer.DryRun})
 	if err != nil {
-		return nil, false, fmt.Errorf("can't give %s in namespace %s a bootstrap permit: %w", objectName(member), c.Key.Namespace, err)
+		return nil, false, fmt.Errorf("can't give %s in namespace %s a bootstrap permit: %w", kubeapi.ObjectName(member), c.Key.Namespace, err)
 	}
 	return after, true, nil
 }

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -69,10 +70,10 @@ func (w Writer) Create(ctx context.Context, c Cluster, want *unstructured.Unstru
 		}
 		return nil, refusef("%s in namespace %s was just created by %s, who is bootstrapping %s, so nothing was changed. "+
 			"If that bootstrap is interrupted, repeat this command to continue",
-			objectName(want), c.Key.Namespace, other, c.Key.Resource())
+			kubeapi.ObjectName(want), c.Key.Namespace, other, c.Key.Resource())
 	}
 	if err != nil {
-		return nil, fmt.Errorf("can't create %s in namespace %s: %w", objectName(want), c.Key.Namespace, err)
+		return nil, fmt.Errorf("can't create %s in namespace %s: %w", kubeapi.ObjectName(want), c.Key.Namespace, err)
 	}
 	return made, nil
 }
@@ -99,11 +100,11 @@ func (w Writer) RecordUIDs(ctx context.Context, c Cluster, record *unstructured.
 			// Another client continues the same bootstrap.
 			after, err = w.Client.Resource(ConfigMapResource).Namespace(c.Key.Namespace).Get(ctx, record.GetName(), metav1.GetOptions{})
 			if err == nil && after.GetUID() != record.GetUID() {
-				return nil, refusef("%s in namespace %s was deleted and created again meanwhile, so no permit was given. Try again", objectName(record), c.Key.Namespace)
+				return nil, refusef("%s in namespace %s was deleted and created again meanwhile, so no permit was given. Try again", kubeapi.ObjectName(record), c.Key.Namespace)
 			}
 		}
 		if err != nil {
-			return nil, fmt.Errorf("can't write the initial members into %s in namespace %s: %w", objectName(record), c.Key.Namespace, err)
+			return nil, fmt.Errorf("can't write the initial members into %s in namespace %s: %w", kubeapi.ObjectName(record), c.Key.Namespace, err)
 		}
 		record = after
 	}
@@ -114,7 +115,7 @@ func (w Writer) patch(ctx context.Context, record *unstructured.Unstructured, ch
 	change["metadata"] = map[string]any{"uid": string(record.GetUID()), "resourceVersion": record.GetResourceVersion()}
 	body, err := json.Marshal(change)
 	if err != nil {
-		return nil, fmt.Errorf("encoding a patch of %s: %w", objectName(record), err)
+		return nil, fmt.Errorf("encoding a patch of %s: %w", kubeapi.ObjectName(record), err)
 	}
 	return w.Client.Resource(ConfigMapResource).Namespace(record.GetNamespace()).
 		Patch(ctx, record.GetName(), types.MergePatchType, body, metav1.PatchOptions{FieldManager: w.FieldManager, DryRun: w.DryRun})
@@ -141,15 +142,15 @@ func (w Writer) Permit(ctx context.Context, c Cluster, record, member *unstructu
 		case err == nil:
 			return after, true, nil
 		case !apierrors.IsConflict(err) || apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict):
-			return nil, false, fmt.Errorf("can't give %s in namespace %s a bootstrap permit: %w", objectName(member), c.Key.Namespace, err)
+			return nil, false, fmt.Errorf("can't give %s in namespace %s a bootstrap permit: %w", kubeapi.ObjectName(member), c.Key.Namespace, err)
 		}
 		// The agent or another client has changed the EtcdMember in the meantime.
 		now, err := members.Get(ctx, member.GetName(), metav1.GetOptions{})
 		switch {
 		case err != nil:
-			return nil, false, fmt.Errorf("can't read %s in namespace %s: %w", objectName(member), c.Key.Namespace, err)
+			return nil, false, fmt.Errorf("can't read %s in namespace %s: %w", kubeapi.ObjectName(member), c.Key.Namespace, err)
 		case now.GetUID() != member.GetUID():
-			return nil, false, fmt.Errorf("cannot give %s in namespace %s a bootstrap permit: the EtcdMember was deleted and created again meanwhile. Adopt the cluster again", objectName(member), c.Key.Namespace)
+			return nil, false, fmt.Errorf("cannot give %s in namespace %s a bootstrap permit: the EtcdMember was deleted and created again meanwhile. Adopt the cluster again", kubeapi.ObjectName(member), c.Key.Namespace)
 		}
 		member = now
 	}
@@ -159,12 +160,12 @@ func (w Writer) Permit(ctx context.Context, c Cluster, record, member *unstructu
 func (w Writer) Complete(ctx context.Context, record *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"uid": string(record.GetUID()), "annotations": map[string]any{v1alpha1.AnnotationComplete: "true"}}})
 	if err != nil {
-		return nil, fmt.Errorf("encoding a patch of %s: %w", objectName(record), err)
+		return nil, fmt.Errorf("encoding a patch of %s: %w", kubeapi.ObjectName(record), err)
 	}
 	done, err := w.Client.Resource(ConfigMapResource).Namespace(record.GetNamespace()).
 		Patch(ctx, record.GetName(), types.MergePatchType, patch, metav1.PatchOptions{FieldManager: w.FieldManager, DryRun: w.DryRun})
 	if err != nil {
-		return nil, fmt.Errorf("can't mark %s in namespace %s as complete: %w", objectName(record), record.GetNamespace(), err)
+		return nil, fmt.Errorf("can't mark %s in namespace %s as complete: %w", kubeapi.ObjectName(record), record.GetNamespace(), err)
 	}
 	return done, nil
 }
@@ -204,7 +205,7 @@ func (w Writer) RecordClusterID(ctx context.Context, record *unstructured.Unstru
 	}
 	done, err := w.patch(ctx, record, map[string]any{"data": map[string]any{v1alpha1.BootstrapKeyClusterID: string(id)}})
 	if err != nil {
-		return nil, fmt.Errorf("can't write cluster ID %s into %s in namespace %s: %w", id, objectName(record), record.GetNamespace(), err)
+		return nil, fmt.Errorf("can't write cluster ID %s into %s in namespace %s: %w", id, kubeapi.ObjectName(record), record.GetNamespace(), err)
 	}
 	return done, nil
 }

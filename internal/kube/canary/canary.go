@@ -116,12 +116,9 @@ func (c *Client) createCanary(ctx context.Context, wanted *statefulset.Manifest,
 	if !apierrors.IsAlreadyExists(err) {
 		return fmt.Errorf("creating pod %s: %w", name, err)
 	}
-	there, err := c.api.Core.Pods(t.Namespace).Get(ctx, name, metav1.GetOptions{})
-	if apierrors.IsNotFound(err) {
-		return nil // The next pass creates the pod.
-	}
-	if err != nil {
-		return fmt.Errorf("reading pod %s: %w", name, err)
+	there, err := c.api.FindPod(ctx, t.Namespace, name)
+	if there == nil {
+		return err // Without an error, the next pass creates the pod.
 	}
 	if there.DeletionTimestamp != nil || !kubeclient.PodFinished(there) || worker.Mounted(there) {
 		return nil

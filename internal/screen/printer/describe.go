@@ -78,24 +78,15 @@ func WriteMember(w io.Writer, r health.Report, m health.MemberReport, o StatusOp
 	}
 	d.condition("Ready", m.Ready, r.At)
 	d.condition("Data Corrupt", m.DataCorrupt, r.At)
-	if _, err := io.WriteString(w, d.String()); err != nil {
-		return err
-	}
 
 	findings := slices.DeleteFunc(slices.Clone(r.Findings), func(f health.Finding) bool { return f.Subject != m.Name })
-	if _, err := fmt.Fprintf(w, "Findings:%s\n", noneIf(len(findings) == 0)); err != nil {
-		return err
-	}
+	fmt.Fprintf(&d, "Findings:%s\n", noneIf(len(findings) == 0))
 	for _, f := range findings {
-		if _, err := fmt.Fprintf(w, "  %s %s: %s\n", strings.ToUpper(string(f.Severity)), f.Code, screen.Sanitize(f.Message)); err != nil {
-			return err
-		}
+		fmt.Fprintf(&d, "  %s %s: %s\n", strings.ToUpper(string(f.Severity)), f.Code, screen.Sanitize(f.Message))
 	}
-	if _, err := fmt.Fprintf(w, "Transitions:%s\n", noneIf(len(m.Transitions) == 0)); err != nil {
+	fmt.Fprintf(&d, "Transitions:%s\n", noneIf(len(m.Transitions) == 0))
+	if _, err := io.WriteString(w, d.String()); err != nil || len(m.Transitions) == 0 {
 		return err
-	}
-	if len(m.Transitions) == 0 {
-		return nil
 	}
 	only := r
 	only.Members = []health.MemberReport{m}

@@ -16,7 +16,7 @@ import (
 
 // WritePlan prints a plan: the task, the steps as a table, the summary, and the result.
 func WritePlan(w io.Writer, p document.TaskPlan) error {
-	if _, err := fmt.Fprintln(w, screen.Sanitize(PlanGlance(p))); err != nil {
+	if err := writeLines(w, PlanGlance(p)); err != nil {
 		return err
 	}
 	if len(p.Steps) > 0 {
@@ -32,30 +32,28 @@ func WritePlan(w io.Writer, p document.TaskPlan) error {
 			return err
 		}
 	}
-	if err := writeSummaryLines(w, p); err != nil {
-		return err
+	var lines []string
+	summary := p.Summary
+	// The summary has the lines that a terminal shows instead of the steps. It is left out if the task would be refused.
+	hasSummary := summary != nil && p.End.Kind != string(decision.KindRefuse)
+	if hasSummary {
+		for _, line := range summary.Lines {
+			lines = append(lines, line.Label+": "+line.Text)
+		}
 	}
 	for _, note := range p.Notes {
-		if _, err := fmt.Fprintln(w, screen.Sanitize("Note: "+note)); err != nil {
-			return err
-		}
+		lines = append(lines, "Note: "+note)
 	}
-	if s := p.Summary; s != nil && s.Afterwards != "" && p.End.Kind != string(decision.KindRefuse) {
-		if _, err := fmt.Fprintln(w, screen.Sanitize("Afterwards: "+s.Afterwards)); err != nil {
-			return err
-		}
+	if hasSummary && summary.Afterwards != "" {
+		lines = append(lines, "Afterwards: "+summary.Afterwards)
 	}
-	_, err := fmt.Fprintln(w, screen.Sanitize(p.End.String()))
-	return err
+	return writeLines(w, append(lines, p.End.String())...)
 }
 
-// writeSummaryLines prints the lines that a terminal shows instead of the steps. Nothing is printed if the task would be refused.
-func writeSummaryLines(w io.Writer, p document.TaskPlan) error {
-	if p.Summary == nil || p.End.Kind == string(decision.KindRefuse) {
-		return nil
-	}
-	for _, line := range p.Summary.Lines {
-		if _, err := fmt.Fprintln(w, screen.Sanitize(line.Label+": "+line.Text)); err != nil {
+// writeLines sanitizes and writes each line.
+func writeLines(w io.Writer, lines ...string) error {
+	for _, line := range lines {
+		if _, err := fmt.Fprintln(w, screen.Sanitize(line)); err != nil {
 			return err
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
@@ -93,17 +94,7 @@ func markReconstructed(message string, reconstructed bool) string {
 
 // TimelineList returns the entries as a Kubernetes-style list object.
 func TimelineList(entries []TimelineEntry) (*unstructured.UnstructuredList, error) {
-	list := &unstructured.UnstructuredList{Object: map[string]any{
-		"apiVersion": StatusAPIVersion, "kind": "TransitionList", "metadata": map[string]any{},
-	}}
-	for _, e := range entries {
-		u, err := Object(e)
-		if err != nil {
-			return nil, err
-		}
-		list.Items = append(list.Items, *u)
-	}
-	return list, nil
+	return listOf("TransitionList", entries, func(e TimelineEntry) any { return e })
 }
 
 // WriteTimeline prints entries as a table.
@@ -129,8 +120,5 @@ func WriteTimeline(w io.Writer, entries []TimelineEntry, now time.Time, o Status
 }
 
 func timeOrZero(t *time.Time) time.Time {
-	if t == nil {
-		return time.Time{}
-	}
-	return *t
+	return ptr.Deref(t, time.Time{})
 }

@@ -380,11 +380,15 @@ func Object(document any) (*unstructured.Unstructured, error) {
 
 // StatusList returns the documents for several reports as a Kubernetes-style list object.
 func StatusList(reports []health.Report) (*unstructured.UnstructuredList, error) {
+	return listOf("ClusterStatusList", reports, func(r health.Report) any { return NewClusterStatus(r) })
+}
+
+func listOf[T any](kind string, items []T, document func(T) any) (*unstructured.UnstructuredList, error) {
 	list := &unstructured.UnstructuredList{Object: map[string]any{
-		"apiVersion": StatusAPIVersion, "kind": "ClusterStatusList", "metadata": map[string]any{},
+		"apiVersion": StatusAPIVersion, "kind": kind, "metadata": map[string]any{},
 	}}
-	for _, r := range reports {
-		u, err := Object(NewClusterStatus(r))
+	for _, item := range items {
+		u, err := Object(document(item))
 		if err != nil {
 			return nil, err
 		}

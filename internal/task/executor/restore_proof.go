@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
@@ -41,11 +43,7 @@ func liveStateOf(m *model.Member, objects *restore.Objects, now time.Time) resto
 	}
 	switch unreached := live.Err != "" && live.Endpoint != "" && !live.Reached; {
 	case l.Answers:
-		var alarms []string
-		for _, a := range live.Alarms {
-			alarms = append(alarms, a.Type)
-		}
-		l.Alarms = strings.Join(slices.Compact(slices.Sorted(slices.Values(alarms))), " and ")
+		l.Alarms = strings.Join(ptr.Deref(alarmNames(live.Alarms), nil), " and ")
 	case slices.ContainsFunc(objects.All(), func(o restore.Member) bool { return o.Name == m.Name && o.Pod.Exists && o.Pod.Address == "" }):
 		l.NotAsked = false // A pod without an address runs nothing, for example because a volume cannot be attached.
 	case unreached && live.NotAsked:
