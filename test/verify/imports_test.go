@@ -91,7 +91,6 @@ var mayImport = map[string][]string{
 	"internal/kube/worker":                   {"internal/etcd", "internal/helperpod", "internal/kube/kubeclient", "internal/kube/statefulset", "internal/kube/volumes", "internal/logs", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/logs":                          {"pkg/model"},
 	"internal/member/action":                 {"internal/etcd", "internal/member/lifecycle", "internal/util/sleep", "pkg/apis", "pkg/model"},
-	"internal/member/action/actionclient":    {"internal/kube/kubeapi", "internal/util/failure", "pkg/apis"},
 	"internal/member/action/answer":          {"internal/member/action", "pkg/apis"},
 	"internal/member/action/request":         {"internal/health", "internal/member/action", "internal/util/failure", "internal/util/plural", "pkg/apis", "pkg/model"},
 	"internal/member/adopt":                  {"internal/etcd", "internal/kube/bootstrap", "internal/kube/kubeapi", "internal/util/failure", "internal/util/plural", "pkg/apis", "pkg/model"},

@@ -20,7 +20,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/reading"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/sharedflags"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/actionclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
@@ -43,7 +42,7 @@ type actOptions struct {
 	view following.Follower
 
 	selection request.Selection
-	client    actionclient.Client
+	client    memberClient
 	// hasRequested is true once the command has set an action.
 	hasRequested bool
 }
@@ -158,7 +157,7 @@ func (o *actOptions) tryAndConfirm(ctx context.Context, targets []request.Target
 }
 
 func (o *actOptions) printObject(m *v1alpha1.EtcdMember, verb string) error {
-	obj, err := actionclient.Object(m)
+	obj, err := objectOf(m)
 	if err != nil {
 		return err
 	}

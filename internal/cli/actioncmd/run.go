@@ -13,7 +13,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/following"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/actionclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
@@ -43,7 +42,7 @@ func (o *actOptions) run(ctx context.Context, asked *v1alpha1.MemberAction) erro
 		same = findSameAction(first, first, asked)
 	}
 	err = o.requestAndFollow(ctx, first, same, asked)
-	if failure.CauseOf(err).Reason != actionclient.ReasonChanged || o.hasRequested || o.dryRun != kubeapi.DryRunNone {
+	if failure.CauseOf(err).Reason != reasonChanged || o.hasRequested || o.dryRun != kubeapi.DryRunNone {
 		return err
 	}
 	// Two runs of the same command may have started together.

@@ -1,5 +1,4 @@
-// Package actionclient reads EtcdMembers, and sets or removes their actions through the API server.
-package actionclient
+package actioncmd
 
 import (
 	"context"
@@ -20,24 +19,24 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// maxAttempts limits how often a change is sent. The publishers of the status write the same object, so a conflict is normal.
-const maxAttempts = 10
+// maxPatchAttempts limits how often a change is sent. The publishers of the status write the same object, so a conflict is normal.
+const maxPatchAttempts = 10
 
-// ReasonChanged is the reason with which Set refuses if another client has changed the action.
-const ReasonChanged = "ActionChanged"
+// reasonChanged is the reason with which Set refuses if another client has changed the action.
+const reasonChanged = "ActionChanged"
 
-// Client reads and changes the EtcdMembers of one namespace.
-type Client struct {
+// memberClient reads the EtcdMembers of one namespace, and sets or removes their actions.
+type memberClient struct {
 	Dynamic                 dynamic.Interface
 	Namespace, FieldManager string
 }
 
-func (c Client) members() dynamic.ResourceInterface {
+func (c memberClient) members() dynamic.ResourceInterface {
 	return c.Dynamic.Resource(v1alpha1.EtcdMemberResource).Namespace(c.Namespace)
 }
 
 // List returns all EtcdMembers of the namespace.
-func (c Client) List(ctx context.Context) ([]*v1alpha1.EtcdMember, error) {
+func (c memberClient) List(ctx context.Context) ([]*v1alpha1.EtcdMember, error) {
 	objects, err := kubeapi.ListAll(ctx, c.members(), "")
 	if apierrors.IsNotFound(err) {
 		return nil, fmt.Errorf("EtcdMembers are not installed in this Kubernetes cluster, so an administrator must run %s: %w", advice.Plugin("install").Quoted(), err)
@@ -47,7 +46,7 @@ func (c Client) List(ctx context.Context) ([]*v1alpha1.EtcdMember, error) {
 	}
 	members := make([]*v1alpha1.EtcdMember, len(objects))
 	for i := range objects {
-		if members[i], err = typed(&objects[i]); err != nil {
+		if members[i], err = memberOf(&objects[i]); err != nil {
 			return nil, err
 		}
 	}
@@ -56,7 +55,7 @@ func (c Client) List(ctx context.Context) ([]*v1alpha1.EtcdMember, error) {
 
 // Set replaces the whole action of a member, and returns the resulting EtcdMember. A nil action removes spec.action. Set refuses if the action has
 // changed since m was read, because the caller has checked that action.
-func (c Client) Set(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alpha1.MemberAction, dryRun kubeapi.DryRun) (*v1alpha1.EtcdMember, error) {
+func (c memberClient) Set(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alpha1.MemberAction, dryRun kubeapi.DryRun) (*v1alpha1.EtcdMember, error) {
 	if dryRun == kubeapi.DryRunClient {
 		m = m.DeepCopy()
 		m.Spec.Action = asked
@@ -66,15 +65,15 @@ func (c Client) Set(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alpha1
 	for attempt := 1; ; attempt++ {
 		obj, err := c.patch(ctx, m.Name, version, asked, dryRun)
 		if err == nil {
-			return typed(obj)
+			return memberOf(obj)
 		}
-		if apierrors.IsConflict(err) && attempt < maxAttempts {
+		if apierrors.IsConflict(err) && attempt < maxPatchAttempts {
 			obj, err = c.members().Get(ctx, m.Name, metav1.GetOptions{})
 		}
 		if err != nil {
 			return nil, c.explain(err, m.Name)
 		}
-		now, err := typed(obj)
+		now, err := memberOf(obj)
 		if err != nil {
 			return nil, err
 		}
@@ -82,14 +81,14 @@ func (c Client) Set(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alpha1
 			return now, nil // Another run of the same command was faster.
 		}
 		if now.UID != m.UID || !equality.Semantic.DeepEqual(now.Spec.Action, m.Spec.Action) {
-			return nil, failure.Cause{Reason: ReasonChanged}.Refusef("another client has changed the action of %s meanwhile. Run the command again", m.Name)
+			return nil, failure.Cause{Reason: reasonChanged}.Refusef("another client has changed the action of %s meanwhile. Run the command again", m.Name)
 		}
 		version = now.ResourceVersion
 	}
 }
 
 // patch uses a JSON patch, because a merge patch would keep the settings of the previous action.
-func (c Client) patch(ctx context.Context, name, version string, asked *v1alpha1.MemberAction, dryRun kubeapi.DryRun) (*unstructured.Unstructured, error) {
+func (c memberClient) patch(ctx context.Context, name, version string, asked *v1alpha1.MemberAction, dryRun kubeapi.DryRun) (*unstructured.Unstructured, error) {
 	patch, err := json.Marshal([]map[string]any{
 		{"op": "replace", "path": "/metadata/resourceVersion", "value": version},
 		{"op": "add", "path": "/spec/action", "value": asked}, // The API server drops a field that is null.
@@ -102,7 +101,7 @@ func (c Client) patch(ctx context.Context, name, version string, asked *v1alpha1
 	})
 }
 
-func (c Client) explain(err error, name string) error {
+func (c memberClient) explain(err error, name string) error {
 	if why := kubeapi.NamespaceDenial(err); why != "" {
 		return failure.Refusef("the action of %s was not set, because %s", name, why)
 	}
@@ -113,7 +112,7 @@ func (c Client) explain(err error, name string) error {
 	return kubeapi.Explain(err, "change the action of %s in namespace %s", name, c.Namespace)
 }
 
-func typed(obj *unstructured.Unstructured) (*v1alpha1.EtcdMember, error) {
+func memberOf(obj *unstructured.Unstructured) (*v1alpha1.EtcdMember, error) {
 	m := &v1alpha1.EtcdMember{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, m); err != nil {
 		return nil, fmt.Errorf("can't decode %s in namespace %s: %w", kubeapi.ObjectName(obj), obj.GetNamespace(), err)
@@ -121,8 +120,8 @@ func typed(obj *unstructured.Unstructured) (*v1alpha1.EtcdMember, error) {
 	return m, nil
 }
 
-// Object converts an EtcdMember to the object that is printed.
-func Object(m *v1alpha1.EtcdMember) (*unstructured.Unstructured, error) {
+// objectOf converts an EtcdMember to the object that is printed.
+func objectOf(m *v1alpha1.EtcdMember) (*unstructured.Unstructured, error) {
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(m)
 	if err != nil {
 		return nil, fmt.Errorf("can't encode EtcdMember %s: %w", m.Name, err)
