@@ -10,6 +10,7 @@ import (
 	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -83,9 +84,7 @@ func (i *identifier) lookUp(ctx context.Context) (*v1alpha1.Volume, error) {
 		return v, fmt.Errorf("reading PersistentVolumeClaim %s: %w", claimName, err)
 	}
 	v.ClaimUID, v.Volume = v1alpha1.UID(claim.UID), claim.Spec.VolumeName
-	if claim.Spec.StorageClassName != nil {
-		v.StorageClass = *claim.Spec.StorageClassName
-	}
+	v.StorageClass = ptr.Deref(claim.Spec.StorageClassName, "")
 	if v.Volume == "" {
 		return v, fmt.Errorf("PersistentVolumeClaim %s is not bound", claimName)
 	}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"io"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -15,16 +16,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 )
 
-type crdPrintOptions struct {
-	factory *invocation.Factory
-	names   []string
-	output  string
-
-	crds []*unstructured.Unstructured
-}
-
 func newCRDPrintCommand(f *invocation.Factory) *cobra.Command {
-	o := &crdPrintOptions{factory: f}
+	var output string
 	cmd := &cobra.Command{
 		Use:   "print [NAME...]",
 		Short: "Print the built-in CustomResourceDefinitions",
@@ -35,39 +28,27 @@ func newCRDPrintCommand(f *invocation.Factory) *cobra.Command {
   # Print one CRD as JSON
   kubectl etcdmember crd print etcdmembers -o json`,
 		ValidArgsFunction: completeCRDs,
-		RunE: func(_ *cobra.Command, args []string) error {
-			if err := o.complete(args); err != nil {
-				return err
-			}
-			return o.run()
-		},
+		RunE:              func(_ *cobra.Command, names []string) error { return printCRDs(f.Out, names, output) },
 	}
-	cmd.Flags().StringVarP(&o.output, "output", "o", "yaml", "Output format: yaml or json.")
+	cmd.Flags().StringVarP(&output, "output", "o", "yaml", "Output format: yaml or json.")
 	sharedflags.MustComplete(cmd, "output", cobra.FixedCompletions([]cobra.Completion{"yaml", "json"}, cobra.ShellCompDirectiveNoFileComp))
 	return cmd
 }
 
-func (o *crdPrintOptions) complete(args []string) (err error) {
-	if o.output != "yaml" && o.output != "json" {
-		return fmt.Errorf("unknown output format %q; use yaml or json", o.output)
+func printCRDs(w io.Writer, names []string, format string) error {
+	encode := map[string]func([]*unstructured.Unstructured) ([]byte, error){"yaml": yamlStream, "json": jsonDocument}[format]
+	if encode == nil {
+		return fmt.Errorf("unknown output format %q; use yaml or json", format)
 	}
-	o.names = args
-	o.crds, err = install.BuiltinCRDs(o.names)
-	return err
-}
-
-func (o *crdPrintOptions) run() error {
-	var out []byte
-	var err error
-	if o.output == "json" {
-		out, err = o.json()
-	} else {
-		out, err = yamlStream(o.crds)
+	crds, err := install.BuiltinCRDs(names)
+	if err != nil {
+		return err
 	}
+	out, err := encode(crds)
 	if err != nil {
 		return fmt.Errorf("can't print the built-in CustomResourceDefinitions: %w", err)
 	}
-	_, err = screen.Raw(o.factory.Out).Write(out)
+	_, err = screen.Raw(w).Write(out)
 	return err
 }
 
@@ -85,12 +66,12 @@ func yamlStream(objects []*unstructured.Unstructured) ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// json returns one document: a single CustomResourceDefinition, or a List.
-func (o *crdPrintOptions) json() ([]byte, error) {
-	var doc any = o.crds[0].Object
-	if len(o.crds) > 1 {
-		items := make([]any, 0, len(o.crds))
-		for _, c := range o.crds {
+// jsonDocument returns one document: a single CustomResourceDefinition, or a List.
+func jsonDocument(crds []*unstructured.Unstructured) ([]byte, error) {
+	var doc any = crds[0].Object
+	if len(crds) > 1 {
+		items := make([]any, 0, len(crds))
+		for _, c := range crds {
 			items = append(items, c.Object)
 		}
 		doc = map[string]any{"apiVersion": "v1", "kind": "List", "items": items}

@@ -8,11 +8,10 @@ import (
 
 	authorizationv1 "k8s.io/api/authorization/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/bootstrap"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -95,12 +94,5 @@ func (a accessReviewer) Review(ctx context.Context, namespace, verb, resource st
 
 // UserName returns the name by which RBAC knows the user. It returns the placeholder USER if the API server does not tell.
 func (a accessReviewer) UserName(ctx context.Context) string {
-	reviews := schema.GroupVersionResource{Group: "authentication.k8s.io", Version: "v1", Resource: "selfsubjectreviews"}
-	review := &unstructured.Unstructured{}
-	review.SetGroupVersionKind(reviews.GroupVersion().WithKind("SelfSubjectReview"))
-	name := ""
-	if review, err := a.api.Dynamic.Resource(reviews).Create(ctx, review, metav1.CreateOptions{}); err == nil {
-		name, _, _ = unstructured.NestedString(review.Object, "status", "userInfo", "username")
-	}
-	return cmp.Or(name, "USER")
+	return cmp.Or(bootstrap.Writer{Client: a.api.Dynamic}.WhoAmI(ctx), "USER")
 }

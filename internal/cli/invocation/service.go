@@ -11,6 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 )
 
 // This file finds a pod behind a Service's host name, so that a program outside the cluster can reach the Service through a
@@ -47,9 +49,8 @@ func (s service) Pod(ctx context.Context, core corev1client.CoreV1Interface) (st
 	if err != nil {
 		return "", 0, fmt.Errorf("listing the pods of Service %s/%s: %w", s.Namespace, s.Name, err)
 	}
-	ready := func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue }
 	for _, pod := range pods.Items {
-		if port := portOf(&pod, service.Spec.Ports[i].TargetPort); port > 0 && pod.DeletionTimestamp == nil && slices.ContainsFunc(pod.Status.Conditions, ready) {
+		if port := portOf(&pod, service.Spec.Ports[i].TargetPort); port > 0 && pod.DeletionTimestamp == nil && kubeclient.PodReady(&pod) {
 			return pod.Name, port, nil
 		}
 	}

@@ -152,12 +152,7 @@ func (r *MembersReconciler) reconcile(ctx context.Context, key model.Key) (recon
 	if err := errors.Join(errs...); err != nil {
 		return reconcile.Result{}, err
 	}
-	var surplus []v1alpha1.EtcdMember
-	for _, m := range members {
-		if !desired[m.Name] {
-			surplus = append(surplus, m)
-		}
-	}
+	surplus := slices.DeleteFunc(members, func(m v1alpha1.EtcdMember) bool { return desired[m.Name] })
 	if len(surplus) == 0 {
 		return reconcile.Result{}, nil
 	}

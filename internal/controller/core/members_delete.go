@@ -1,6 +1,7 @@
 package core
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -205,9 +206,7 @@ func (r *MembersReconciler) delete(ctx context.Context, about client.Object, m *
 func (r *MembersReconciler) ensureBootstrapRecord(ctx context.Context, key model.Key, members []v1alpha1.EtcdMember) error {
 	var id v1alpha1.EtcdID
 	for _, m := range members {
-		if m.Status.ClusterID != "" {
-			id = m.Status.ClusterID
-		}
+		id = cmp.Or(m.Status.ClusterID, id)
 	}
 	if id == "" {
 		return nil // No member has ever reported a cluster.

@@ -401,32 +401,24 @@ func raftOf(f *model.Member, before *v1alpha1.EtcdMemberStatus) *v1alpha1.RaftSt
 // readyOf derives the Ready condition from a member's responses. passing is true if the problem may be temporary.
 func readyOf(f *model.Member) (c metav1.Condition, passing bool) {
 	l := f.Live.Value
-	c = metav1.Condition{Type: v1alpha1.ConditionReady}
-	say := func(status metav1.ConditionStatus, reason, message string) {
-		c.Status, c.Reason, c.Message = status, reason, message
+	ready := func(status metav1.ConditionStatus, reason, message string) metav1.Condition {
+		return metav1.Condition{Type: v1alpha1.ConditionReady, Status: status, Reason: reason, Message: message}
 	}
 	switch {
 	case l.Refused || l.Forbidden:
-		say(metav1.ConditionUnknown, v1alpha1.ReadyReasonPermissionDenied, "the controller has no access to the member: "+l.Err)
-		return c, false
+		return ready(metav1.ConditionUnknown, v1alpha1.ReadyReasonPermissionDenied, "the controller has no access to the member: "+l.Err), false
 	case l.Err != "":
-		say(metav1.ConditionUnknown, v1alpha1.ReadyReasonNotAnswering, "the controller can't reach the member, so its published status may be out of date: "+l.Err)
-		return c, true
+		return ready(metav1.ConditionUnknown, v1alpha1.ReadyReasonNotAnswering, "the controller can't reach the member, so its published status may be out of date: "+l.Err), true
 	case l.Learner:
-		say(metav1.ConditionFalse, v1alpha1.ReadyReasonLearner, "the member is a learner and has no vote yet")
-		return c, false
+		return ready(metav1.ConditionFalse, v1alpha1.ReadyReasonLearner, "the member is a learner and has no vote yet"), false
 	case l.Leader == "":
-		say(metav1.ConditionFalse, v1alpha1.ReadyReasonNoLeader, "the member responds but knows no leader. The cluster may have lost quorum")
-		return c, true
+		return ready(metav1.ConditionFalse, v1alpha1.ReadyReasonNoLeader, "the member responds but knows no leader. The cluster may have lost quorum"), true
 	case !l.Serves:
-		say(metav1.ConditionFalse, v1alpha1.ReadyReasonReadFailed, l.ServeErr)
-		return c, true
+		return ready(metav1.ConditionFalse, v1alpha1.ReadyReasonReadFailed, l.ServeErr), true
 	case len(f.Alarms.Value) > 0:
-		say(metav1.ConditionFalse, v1alpha1.ReadyReasonAlarm, "the member reports alarm "+strings.Join(f.Alarms.Value, ", "))
-		return c, false
+		return ready(metav1.ConditionFalse, v1alpha1.ReadyReasonAlarm, "the member reports alarm "+strings.Join(f.Alarms.Value, ", ")), false
 	default:
-		say(metav1.ConditionTrue, v1alpha1.ReadyReasonServing, "the member votes and serves linearizable reads")
-		return c, false
+		return ready(metav1.ConditionTrue, v1alpha1.ReadyReasonServing, "the member votes and serves linearizable reads"), false
 	}
 }
 

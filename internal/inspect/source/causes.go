@@ -22,7 +22,7 @@ func (c *Server) readCauses(ctx context.Context, s *Set, clusters map[model.Key]
 	r.SetLimit(parallelReads)
 	for i := range s.statefulSets {
 		o := &s.statefulSets[i]
-		key := model.Key{Namespace: o.Metadata.Namespace.Value, Kind: model.KindStatefulSet, Name: o.Metadata.Name.Value}
+		key := o.key()
 		_, plain := clusters[key]
 		key.Kind = model.KindEtcd
 		_, druid := clusters[key]

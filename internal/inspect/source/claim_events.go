@@ -62,9 +62,8 @@ func (r *causeReading) readClaimCreations(ctx context.Context, clusters map[mode
 	}
 	for i := range r.set.statefulSets {
 		o := &r.set.statefulSets[i]
-		key := model.Key{Namespace: o.Metadata.Namespace.Value, Kind: model.KindStatefulSet, Name: o.Metadata.Name.Value}
-		if _, isCluster := clusters[key]; isCluster {
-			r.claimCreations(ctx, o, claimsOf[key.Namespace], adopted[o.Metadata.key()])
+		if _, isCluster := clusters[o.key()]; isCluster {
+			r.claimCreations(ctx, o, claimsOf[o.Metadata.Namespace.Value], adopted[o.Metadata.key()])
 		}
 	}
 }

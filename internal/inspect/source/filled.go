@@ -4,11 +4,7 @@ import "github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 
 // movedMember holds the volumes that a task has recorded for a member.
 type movedMember struct {
-	Claims lax[[]lax[struct {
-		Old    lax[string] `json:"oldVolume"`
-		New    lax[string] `json:"newVolume"`
-		NewUID lax[string] `json:"newUID"`
-	}]] `json:"claims"`
+	Claims lax[[]lenient[v1alpha1.TaskClaim]] `json:"claims"`
 }
 
 // filledClaims marks the PVCs that a task has filled but not annotated. Such a task is still running, or was carried out by an earlier
@@ -32,7 +28,7 @@ func (b *builder) filledClaims() {
 func (o *memberTaskObject) hasFilled(uid string) bool {
 	for _, m := range o.Status.Value.Members.Value {
 		for _, c := range m.Value.Claims.Value {
-			if m.Value.Phase.Value == string(v1alpha1.TaskMemberDone) && c.Value.NewUID.Value == uid && c.Value.New.Value != c.Value.Old.Value {
+			if m.Value.Phase.Value == string(v1alpha1.TaskMemberDone) && string(c.Value.NewUID) == uid && c.Value.NewVolume != c.Value.OldVolume {
 				return true
 			}
 		}

@@ -18,18 +18,10 @@ type nodeObject struct {
 	Spec     lenient[corev1.NodeSpec] `json:"spec"`
 	// Status is not a corev1.NodeStatus, whose long list of images would stay in memory.
 	Status lax[struct {
-		Conditions lax[[]lax[condition]] `json:"conditions"`
-		Addresses  lax[[]struct {
-			Type    string `json:"type"`
-			Address string `json:"address"`
-		}] `json:"addresses"`
-		Attached lax[[]struct {
-			Name string `json:"name"`
-		}] `json:"volumesAttached"`
-		Info lax[struct {
-			OS      string `json:"osImage"`
-			Kubelet string `json:"kubeletVersion"`
-		}] `json:"nodeInfo"`
+		Conditions lax[[]lax[condition]]          `json:"conditions"`
+		Addresses  lax[[]corev1.NodeAddress]      `json:"addresses"`
+		Attached   lax[[]corev1.AttachedVolume]   `json:"volumesAttached"`
+		Info       lenient[corev1.NodeSystemInfo] `json:"nodeInfo"`
 	}] `json:"status"`
 }
 
@@ -71,13 +63,12 @@ func (o *nodeObject) node() model.Node {
 	}
 	var taints []string
 	for _, t := range o.Spec.Value.Taints {
-		key := t.Key
-		n.OutOfService = n.OutOfService || key == "node.kubernetes.io/out-of-service"
+		n.OutOfService = n.OutOfService || t.Key == "node.kubernetes.io/out-of-service"
 		switch {
-		case slices.Contains(leavingTaints, key):
+		case slices.Contains(leavingTaints, t.Key):
 			n.Leaving, n.LeavingSince = true, ptr.Deref(t.TimeAdded, metav1.Time{}).Time
 		case t.Effect != "PreferNoSchedule":
-			taints = append(taints, key)
+			taints = append(taints, t.Key)
 		}
 	}
 	n.Taints = strings.Join(slices.Compact(taints), " ")
@@ -128,7 +119,7 @@ func (b *builder) volumeNodes(namespace string, m *model.Member) {
 			m.VolumeNodes = append(m.VolumeNodes, o.node())
 		}
 		for _, v := range o.Status.Value.Attached.Value {
-			if own != "" && name != own && claim.Volume != "" && strings.HasSuffix(v.Name, cmp.Or(claim.Handle, claim.Volume)) {
+			if own != "" && name != own && claim.Volume != "" && strings.HasSuffix(string(v.Name), cmp.Or(claim.Handle, claim.Volume)) {
 				m.AttachedTo = o.node()
 			}
 		}

@@ -135,7 +135,7 @@ func (s *Set) addNodeMembers(c *model.Cluster) bool {
 	for i := range s.nodes {
 		o := &s.nodes[i]
 		info, annotations := o.Status.Value.Info.Value, o.Metadata.Annotations.Value
-		talos := strings.HasPrefix(info.OS, "Talos") && o.hasRole("control-plane", "master")
+		talos := strings.HasPrefix(info.OSImage, "Talos") && o.hasRole("control-plane", "master")
 		if !o.hasRole("etcd") && !talos {
 			continue
 		}
@@ -152,7 +152,7 @@ func (s *Set) addNodeMembers(c *model.Cluster) bool {
 		}
 		for _, program := range []string{"k3s", "rke2"} {
 			of := "etcd." + program + ".cattle.io/"
-			if address := annotations[of+"node-address"]; address != "" || strings.Contains(info.Kubelet, "+"+program) {
+			if address := annotations[of+"node-address"]; address != "" || strings.Contains(info.KubeletVersion, "+"+program) {
 				dir := "/var/lib/rancher/" + program + "/server/tls/etcd/"
 				c.Outside.CA, c.Outside.Cert, c.Outside.Key = dir+"server-ca.crt", dir+"client.crt", dir+"client.key"
 				c.Outside.Sign = "etcd runs in none of the pods that were read, but on the servers of " + program + " with role etcd"

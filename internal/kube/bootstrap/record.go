@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -58,36 +59,27 @@ func MadeBy(record *unstructured.Unstructured) string {
 // NewRecord returns the ConfigMap to create before a permit is given. If two clients try to create the ConfigMap, only one succeeds, which
 // makes the bootstrap unique. by is the user's name, and is empty if unknown.
 func (c Cluster) NewRecord(by string, at time.Time) *unstructured.Unstructured {
-	data := map[string]any{
-		v1alpha1.BootstrapKeyClusterRef: recordedClusterRef(c.Key),
-		v1alpha1.BootstrapKeyMembers:    recordedMembers(c.Members),
-		v1alpha1.BootstrapKeyCreatedAt:  at.UTC().Format(time.RFC3339),
-	}
-	if by != "" {
-		data[v1alpha1.BootstrapKeyCreatedBy] = by
-	}
-	return newRecord(c.Key, data)
+	return newRecord(c.Key, by, at, map[string]any{v1alpha1.BootstrapKeyMembers: recordedMembers(c.Members)})
 }
 
 // RecordOfExisting returns a record for an existing cluster that has none. The record is complete and names no initial members, and so
 // never permits a bootstrap. id is the cluster ID, and by is the user's name. Each is empty if unknown.
 func RecordOfExisting(key model.Key, id, by string, at time.Time) *unstructured.Unstructured {
-	data := map[string]any{
-		v1alpha1.BootstrapKeyClusterRef: recordedClusterRef(key),
-		v1alpha1.BootstrapKeyCreatedAt:  at.UTC().Format(time.RFC3339),
-	}
+	data := map[string]any{}
 	if id != "" {
 		data[v1alpha1.BootstrapKeyClusterID] = id
 	}
-	if by != "" {
-		data[v1alpha1.BootstrapKeyCreatedBy] = by
-	}
-	obj := newRecord(key, data)
+	obj := newRecord(key, by, at, data)
 	markComplete(obj)
 	return obj
 }
 
-func newRecord(key model.Key, data map[string]any) *unstructured.Unstructured {
+func newRecord(key model.Key, by string, at time.Time, data map[string]any) *unstructured.Unstructured {
+	data[v1alpha1.BootstrapKeyClusterRef] = recordedClusterRef(key)
+	data[v1alpha1.BootstrapKeyCreatedAt] = at.UTC().Format(time.RFC3339)
+	if by != "" {
+		data[v1alpha1.BootstrapKeyCreatedBy] = by
+	}
 	obj := &unstructured.Unstructured{Object: map[string]any{"data": data}}
 	obj.SetGroupVersionKind(ConfigMapKind)
 	obj.SetNamespace(key.Namespace)
@@ -103,10 +95,5 @@ func newRecord(key model.Key, data map[string]any) *unstructured.Unstructured {
 }
 
 func markComplete(record *unstructured.Unstructured) {
-	annotations := record.GetAnnotations()
-	if annotations == nil {
-		annotations = map[string]string{}
-	}
-	annotations[v1alpha1.AnnotationComplete] = "true"
-	record.SetAnnotations(annotations)
+	record.SetAnnotations(labels.Merge(record.GetAnnotations(), labels.Set{v1alpha1.AnnotationComplete: "true"}))
 }

@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
@@ -60,10 +61,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, set *appsv1.S
 			others = append(others, p)
 		}
 	}
-	replicas := 1
-	if set.Spec.Replicas != nil {
-		replicas = int(*set.Spec.Replicas)
-	}
+	replicas := int(ptr.Deref(set.Spec.Replicas, 1))
 	var budgets []model.Budget
 	for i := range list.Items {
 		b := &list.Items[i]

@@ -16,6 +16,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -102,12 +103,7 @@ func (m *Manifest) clean() *unstructured.Unstructured {
 // encode returns the stored form of the manifest. This form includes the field managers, which restoreFieldManagers needs.
 func (m *Manifest) encode() (string, error) {
 	object := m.clean()
-	annotations := object.GetAnnotations()
-	if annotations == nil {
-		annotations = map[string]string{}
-	}
-	annotations[v1alpha1.AnnotationSetUID] = m.SetUID
-	object.SetAnnotations(annotations)
+	object.SetAnnotations(labels.Merge(object.GetAnnotations(), labels.Set{v1alpha1.AnnotationSetUID: m.SetUID}))
 	object.SetManagedFields(m.managers())
 	b, err := json.Marshal(object.Object)
 	if err == nil && len(b) > manifestLimit {

@@ -193,10 +193,8 @@ func (b *viewBuilder) addMeasurement(m *view.Member) {
 
 // findObserved returns what was observed of a member. If only the workload or the task names the member, the result has just the name.
 func (b *viewBuilder) findObserved(name string) *model.Member {
-	for i := range b.cluster.Members {
-		if m := &b.cluster.Members[i]; m.Name == name {
-			return m
-		}
+	if m := b.cluster.Member(name); m != nil {
+		return m
 	}
 	return &model.Member{Name: name, Pod: name}
 }
