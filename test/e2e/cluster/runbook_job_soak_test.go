@@ -38,6 +38,7 @@ func TestRunbookCancelledJob(t *testing.T) {
 	e2e.NoError(t, err)
 	script := regexp.MustCompile("(?s)```sh\n(set -e.*?)```").FindStringSubmatch(readPage(t, "docs/guide/ci.md"))[1]
 	script = strings.NewReplacer("-n etcd", "-n "+c.namespace, "fast", lab.ClassExpandable, "25Gi", "512Mi --soak 2s").Replace(script)
+	script = strings.TrimSpace(script) + " --member-timeout=10s\n" // The flag tells the last doctor from the first.
 	env := append(os.Environ(), "KUBECONFIG="+job.kubeconfig, "PATH="+bin+":"+filepath.Dir(c.lab.KubectlPath())+":"+os.Getenv("PATH"))
 
 	for _, killAt := range []string{
@@ -46,7 +47,7 @@ func TestRunbookCancelledJob(t *testing.T) {
 		`^\+ kubectl etcdmember roll-volumes`,
 		`etcdmembertask.* created`,
 		`^\[.*main-\d: (stopping|restarting)`, // The first step follows the task of the previous run.
-		`^\+ kubectl etcdmember doctor .*--hash`,
+		`^\+ kubectl etcdmember doctor .*--member-timeout`,
 	} {
 		if isKilled, err := runJob(t, script, dir, env, regexp.MustCompile(killAt)); !isKilled {
 			t.Fatalf("the job has ended before %s: %v", killAt, err)
