@@ -228,12 +228,24 @@ func (v *View) WantsNoMembers() bool { return v.Hibernated || (v.Set.Replicas ==
 // IsFresh reports whether the cluster has never had data. A fresh cluster may receive another cluster's data, because nothing can be replaced by
 // mistake.
 func (v *View) IsFresh() bool {
-	return !v.Identified && !v.Druid && len(v.Data) > 0 &&
-		!slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.State != v1alpha1.RestoreDataLost })
+	return !v.Identified && !v.Druid && hasNoData(v.Data)
 }
 
 // IsNewCluster reports whether the task fills a new cluster. Archives of the cluster's name then belong to an earlier cluster.
 func (v *View) IsNewCluster() bool { return IsTrue(v.Request.NewCluster) && v.IsFresh() }
+
+// IsCopy reports whether a restore only copies a cluster that keeps serving. Such a restore loses nothing and affects no
+// client, so its screens mention neither. Unlike IsNewCluster, the result stays true after the members have started.
+func IsCopy(request v1alpha1.Restore, old *v1alpha1.RestoreOldCluster, data []v1alpha1.RestoreData) bool {
+	return IsTrue(request.NewCluster) && !IsTrue(request.AllowDataLoss) && old == nil && hasNoData(data)
+}
+
+// IsCopy calls the function of that name.
+func (v *View) IsCopy() bool { return IsCopy(v.Request, v.OldCluster, v.Data) }
+
+func hasNoData(data []v1alpha1.RestoreData) bool {
+	return len(data) > 0 && !slices.ContainsFunc(data, func(d v1alpha1.RestoreData) bool { return d.State != v1alpha1.RestoreDataLost })
+}
 
 // IsArchiveRefused reports whether the requested archive cannot be used. Another cluster's volume is accepted if this cluster has never had
 // data, as with restore --into.

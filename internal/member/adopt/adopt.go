@@ -147,6 +147,17 @@ func (a *Adopter) Existing(ctx context.Context, c *Cluster) ([]*unstructured.Uns
 	return members, nil
 }
 
+// DeleteAll deletes the EtcdMembers and Leases of a cluster, unless a task needs them.
+func (a *Adopter) DeleteAll(ctx context.Context, c *Cluster) error {
+	inv, err := a.list(ctx)
+	if err != nil {
+		return err
+	}
+	p := &plan{cluster: c}
+	p.findStale(inv, nil)
+	return a.execute(ctx, []*plan{p})
+}
+
 // Apply creates or corrects the EtcdMembers of a cluster that the caller has read and checked.
 func (a *Adopter) Apply(ctx context.Context, c *Cluster) error {
 	inv, err := a.list(ctx)

@@ -42,11 +42,18 @@ func Prepare(ctx context.Context, a *adopt.Adopter, name, source string) error {
 	if err != nil {
 		return err
 	}
+	isSuccessor, err := succeedsDeleted(ctx, a.Client, c.Set, members)
+	if err != nil {
+		return err
+	}
+	if isSuccessor {
+		members = nil
+	}
 	// An EtcdMember keeps its cluster ID while the member is down, so this check also detects a used cluster that is scaled to zero.
 	for _, m := range members {
-		if id, _, _ := unstructured.NestedString(m.Object, "status", "clusterID"); id != "" {
-			return failure.Refusef("%s in namespace %s has had data: %s was a member of cluster %s. Restore into a new StatefulSet",
-				c, a.Namespace, m.GetName(), id)
+		if id := clusterIDOf(m); id != "" {
+			return failure.Refusef("%s in namespace %s has had data: EtcdMember %s was a member of cluster %s. "+
+				"Restore into a new StatefulSet that has replicas: 0 and no PVCs", c, a.Namespace, m.GetName(), id)
 		}
 	}
 	// A new cluster may be scaled to zero. Its size then comes from etcd's flags, or else from its EtcdMembers, or else from the old
@@ -72,7 +79,37 @@ func Prepare(ctx context.Context, a *adopt.Adopter, name, source string) error {
 		return fmt.Errorf("the number of members of %s in namespace %s is unknown. Set etcd's --initial-cluster in the pod template. "+
 			"If the agent runs the members, you can set spec.replicas instead, because those members wait for the restore", c, a.Namespace)
 	}
+	if isSuccessor {
+		if err := a.DeleteAll(ctx, c); err != nil {
+			return err
+		}
+	}
 	return a.Apply(ctx, c)
+}
+
+func clusterIDOf(member *unstructured.Unstructured) string {
+	id, _, _ := unstructured.NestedString(member.Object, "status", "clusterID")
+	return id
+}
+
+// succeedsDeleted reports whether the EtcdMembers describe a deleted cluster whose name the StatefulSet has taken. The
+// StatefulSet's age alone does not show that, because a recreated StatefulSet adopts the pods and PVCs that are left.
+func succeedsDeleted(ctx context.Context, client dynamic.Interface, set *appsv1.StatefulSet, members []*unstructured.Unstructured) (bool, error) {
+	used := slices.DeleteFunc(slices.Clone(members), func(m *unstructured.Unstructured) bool { return clusterIDOf(m) == "" })
+	isOwn := func(m *unstructured.Unstructured) bool {
+		return !set.CreationTimestamp.After(m.GetCreationTimestamp().Time)
+	}
+	if len(used) == 0 || slices.ContainsFunc(used, isOwn) || ptr.Deref(set.Spec.Replicas, 1) > 0 || set.Status.Replicas > 0 {
+		return false, nil
+	}
+	claims, err := kubeapi.ListAll(ctx, client.Resource(corev1.SchemeGroupVersion.WithResource("persistentvolumeclaims")).Namespace(set.Namespace), "")
+	if err != nil {
+		return false, kubeapi.Explain(err, "list PVCs in namespace %s", set.Namespace)
+	}
+	// The earlier templates are unknown, but the name of a PVC ends with the name of the pod, which the member shares.
+	return !slices.ContainsFunc(claims, func(claim unstructured.Unstructured) bool {
+		return slices.ContainsFunc(members, func(m *unstructured.Unstructured) bool { return strings.HasSuffix(claim.GetName(), "-"+m.GetName()) })
+	}), nil
 }
 
 // checkServices refuses if clients of the old cluster would reach the new cluster. That happens if the old manifest is copied and only the

@@ -121,8 +121,10 @@ func reportSuccess(v *restore.View) *decision.Decision {
 		done.Message += marks.Instruction(". The status of the Etcd resource does not show the new members yet. See " +
 			advice.Plugin("doctor").For(v.Cluster).With("--live").Quoted())
 	}
-	done.Message += marks.Repeat("; "+statement.DescribeLoss(v.Statement)) +
-		marks.Instruction(". Restart programs that watch keys or hold leases, such as API servers and controllers")
+	if !v.IsCopy() {
+		done.Message += marks.Repeat("; "+statement.DescribeLoss(v.Statement)) +
+			marks.Instruction(". Restart programs that watch keys or hold leases, such as API servers and controllers")
+	}
 	if newcluster.IsSmaller(v, v.Statement) {
 		done.Message += marks.Instruction(fmt.Sprintf(". Put replicas: %d into your manifest, since scaling up can start a second cluster", v.Statement.Voters))
 	} else if v.ScaledToZero && !v.Druid {

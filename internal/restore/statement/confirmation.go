@@ -43,10 +43,15 @@ func Notes(v *restore.View) []string {
 func listFacts(v *restore.View, s *v1alpha1.RestoreStatement) []string {
 	c := choice.Choose(v)
 	var facts []string
-	if restart.IsSufficient(v) {
+	switch {
+	case restart.IsSufficient(v):
 		facts = []string{"the StatefulSet is scaled to zero, and " + restart.DescribeQuorum(v), DescribeSize(v, s), DescribeLoss(s)}
 		facts = append(facts, describeOmissions(c)...)
-	} else {
+	case v.IsCopy():
+		facts = append([]string{describeSource(v), DescribeSize(v, s)}, describeOmissions(c)...)
+	case v.IsNewCluster(): // The target has no identity, and is meant to be empty.
+		facts = append([]string{describeSource(v), DescribeSize(v, s), DescribeLoss(s)}, describeOmissions(c)...)
+	default:
 		_, identity := datasource.Identify(v)
 		facts = append([]string{describeSource(v), identity, DescribeSize(v, s), DescribeLoss(s)}, describeOmissions(c)...)
 		facts = append(facts, advice.Prefixed("some data is missing, damaged or unreadable", ListUnusableData(v)))

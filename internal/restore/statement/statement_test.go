@@ -30,6 +30,19 @@ func TestQuestionForNewCluster(t *testing.T) {
 	}
 }
 
+// TestLossOfNewCluster states a loss only if the new cluster may take the old cluster's place, and never blames the empty target.
+func TestLossOfNewCluster(t *testing.T) {
+	for _, old := range []*v1alpha1.RestoreOldCluster{nil, {Reason: "does not serve"}} {
+		v := &restore.View{Request: v1alpha1.Restore{Source: v1alpha1.RestoreFromClaim, NewCluster: new(true)}, OldCluster: old}
+		v.Members, v.Data = []restore.Member{{Name: "drill-0"}}, []v1alpha1.RestoreData{{Member: "drill-0", State: v1alpha1.RestoreDataLost}}
+		for _, got := range []string{fmt.Sprint(Summarize(v)), DescribeRestore(v)} {
+			if strings.Contains(got, "lost") != (old != nil) || strings.Contains(got, "damaged") || strings.Contains(got, "no member IDs") {
+				t.Errorf("old cluster %v: %s", old, got)
+			}
+		}
+	}
+}
+
 func TestManualStopAnnouncesOutage(t *testing.T) {
 	for _, serves := range []bool{true, false} {
 		v := &restore.View{Live: map[string]restore.Live{"main-0": {Serves: serves}}}

@@ -39,13 +39,19 @@ func Summarize(v *restore.View) (lines []v1alpha1.RestoreLine) {
 		add("Downtime", "until "+plural.Of(int(s.Voters), "member")+" have started")
 	} else {
 		add("Source", summarizeSource(v, c.List()))
-		add(LabelLoss, summarizeLoss(v, s, c))
+		if v.IsCopy() {
+			add("Note", describeOmissions(c)...)
+		} else {
+			add(LabelLoss, summarizeLoss(v, s, c))
+		}
 		add("Downtime", describeDowntime(v, s))
 		if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.HasVolume() }) {
 			add("Kept", "the old volumes, as archives")
 		}
-		add("Revision", fmt.Sprintf("jumps above %d, so programs that watch keys need a restart", max(datasource.HighestKnownRevision(v), s.Revision)+restore.Bump))
-		if identity, why := datasource.Identify(v); identity != v1alpha1.IdentitySame {
+		if !v.IsCopy() {
+			add("Revision", fmt.Sprintf("jumps above %d, so programs that watch keys need a restart", max(datasource.HighestKnownRevision(v), s.Revision)+restore.Bump))
+		}
+		if identity, why := datasource.Identify(v); identity != v1alpha1.IdentitySame && !v.IsNewCluster() {
 			add(LabelWarning, why)
 		}
 		add(LabelWarning, strings.TrimPrefix(DescribeAlarms(v.Cluster, v.ReportedData()), ". "))

@@ -74,16 +74,27 @@ func RestoreSummary(t *v1alpha1.EtcdMemberTask, o Options) string {
 		p.labelled("Revision", "", fmt.Sprintf("at least %d", s.Revision)) // A member's WAL can add later revisions.
 	}
 	p.labelled("Voters", "", describeVoters(s))
-	p.labelled("Data loss", styleOfLoss(s), describeLoss(s))
+	if !isCopy(t) {
+		p.labelled("Data loss", styleOfLoss(s), describeLoss(s))
+	}
 	if s.Identity == v1alpha1.IdentityOther {
 		p.labelled("Warning", screen.Red, "the data belongs to ANOTHER cluster")
-	} else if s.Identity != v1alpha1.IdentitySame {
+	} else if s.Identity != v1alpha1.IdentitySame && !restore.IsTrue(requestOf(t).NewCluster) {
 		p.labelled("Warning", screen.Yellow, "cannot verify that the data belongs to this cluster")
 	}
 	for _, note := range t.Status.Restore.Notes {
 		p.labelled("Note", "", note)
 	}
 	return p.String()
+}
+
+func requestOf(t *v1alpha1.EtcdMemberTask) v1alpha1.Restore {
+	return ptr.Deref(t.Spec.Config.Restore, v1alpha1.Restore{})
+}
+
+// isCopy needs a task that has the status of a restore.
+func isCopy(t *v1alpha1.EtcdMemberTask) bool {
+	return restore.IsCopy(requestOf(t), t.Status.Restore.OldCluster, t.Status.Restore.Data)
 }
 
 func describeVoters(s *v1alpha1.RestoreStatement) string {

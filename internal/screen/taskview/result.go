@@ -24,7 +24,9 @@ func Result(t *v1alpha1.EtcdMemberTask, details advice.Command, o Options) strin
 	if why := task.Stalled(t); why != "" {
 		p.paragraph("Stalled: ", "  ", why)
 	}
-	if loss := restoredStatement(t); loss != nil {
+	if loss := restoredStatement(t); loss != nil && isCopy(t) {
+		p.line("Source: ", "  ", loss.Source+".")
+	} else if loss != nil {
 		p.line(p.paint(styleOfLoss(loss), "Data loss:")+" ", "  ", describeLoss(loss)+". Source: "+loss.Source+".")
 	}
 	if p.IsDetailed {
