@@ -158,6 +158,7 @@ func TestPruneOnRecord(t *testing.T) {
 	for name, record := range map[string]string{
 		"first":    `"clusterID":"c1","revision":50,"successor":"source"`,
 		"source":   `"clusterID":"c1","revision":70,"successor":"pv-used","successorUID":"u","restoredClusterID":"c2","restoredRevision":1000000070`,
+		"rolled":   `"clusterID":"c1","revision":50,"successor":"lost"`,
 		"earlier":  `"clusterID":"c2","revision":1000000070`,
 		"left-out": `"clusterID":"c1","revision":94,"noSuccessor":"LeftOut"`,
 		"before":   `"clusterID":"c1","revision":94`,
@@ -165,6 +166,7 @@ func TestPruneOnRecord(t *testing.T) {
 		"shared":   `"clusterID":"c2","revision":1000000070,"successor":"pv-used"`,
 	} {
 		objects = append(objects, fmt.Sprintf(`{apiVersion: v1, kind: PersistentVolume, metadata: {name: %s, annotations: {pv.kubernetes.io/provisioned-by: x,
+			etcdmember.github.io/archive-continued: '{"volumes":{"source":""},"clusterIDs":["c2"]}',
 			etcdmember.github.io/archive: '{"cluster":{"kind":"StatefulSet","name":"main"},"member":"main-0","time":"2020-01-01T00:00:00Z",%s}'}},
 			spec: {persistentVolumeReclaimPolicy: Retain, nfs: {server: s, path: /%[1]s}, claimRef: {namespace: ns, name: data-main-0}}, status: {phase: Released}}`, name, record))
 	}
@@ -181,6 +183,17 @@ func TestPruneOnRecord(t *testing.T) {
 	}
 	says("status", 0, "Healthy")
 	says("archive prune --older-than=1d --dry-run=client", 0, "freed 3 archives", "first: left-out", "first: before", "first: namesake", "first: shared", "may not free any space")
+	says("archive prune --older-than=1d --dry-run=client", 0, "the data of 1 kept archive", "archive delete sts/main -n ns --older-than 1d --dry-run")
+	says("archive delete main --older-than=1d --dry-run", 0, "\nrolled ", "freed 4 archives (dry run)",
+		"keeps left-out of main-0: this volume may have writes that were not restored", "keeps before of", "keeps namesake of", "keeps shared of")
+	says("archive delete main --older-than=100y --dry-run", 0, "freed 0 archives", "keeps rolled of main-0: too young")
+	says("archive delete main --older-than=1d", invocation.ExitError, "delete 4 archives permanently", "confirm with --yes")
+	says("archive delete main --older-than= --yes", invocation.ExitError, "--older-than is required")
+	says("archive delete --older-than=1d --yes", invocation.ExitError, "name exactly one cluster")
+	says("archive delete rolled --older-than=1d --yes", invocation.ExitError, "no cluster rolled in namespace ns")
+	says("archive delete rolled --deleted-namespaces --yes", invocation.ExitError, "requires --older-than")
+	says("archive delete left-out rolled rolled --dry-run", 0, "archive left-out deleted (dry run)\narchive rolled deleted (dry run)\n")
+	says("archive delete left-out shared --yes", invocation.ExitRefused, "shared is not deleted")
 	says("archive delete shared --yes", invocation.ExitRefused, "volume pv-used has the same storage")
 	says("archive show left-out", 0, "Revision:    >=94", "none (LeftOut)")
 }

@@ -19,6 +19,8 @@ import (
 type Heir struct {
 	// Gone is true if the cluster was deleted with its namespace, and the user has agreed to delete its data.
 	Gone bool
+	// AcceptsDescent is true if the user accepts the records of descent where a successor is lost. Pruning does not.
+	AcceptsDescent bool
 	// Volumes lists the volumes that the members use.
 	Volumes []string
 	// ClusterID and Revision come from the member with the highest revision. Zero values mean unknown.
@@ -106,17 +108,25 @@ func PruneArchive(a model.Archive, kept map[string]model.Archive, h Heir) *Objec
 	case a.Successor == "":
 		return h.checkHasData(dataVersion{a.ClusterID, a.Revision})
 	}
-	want, _, found := followSuccessors(a, kept, h.Volumes)
+	want, _, found := h.follow(a, kept)
 	if !found {
-		return refuseDeletion("the volume that took over the data is not known to be in use, for example because a restore has replaced that volume")
+		return refuseDeletion("the data moved to a volume that is not known to be in use, so the cluster may lack some of these writes")
 	}
 	return h.checkHasData(want)
 }
 
 // ListLinks returns the newer archives that connect an archive with a volume in use. Without these archives, the archive can never be pruned.
 func ListLinks(a model.Archive, kept map[string]model.Archive, h Heir) []string {
-	_, links, _ := followSuccessors(a, kept, h.Volumes)
+	_, links, _ := h.follow(a, kept)
 	return links
+}
+
+// follow follows the records that the user accepts. The results are those of followSuccessors.
+func (h Heir) follow(a model.Archive, kept map[string]model.Archive) (want dataVersion, links []string, found bool) {
+	if want, links, found = followSuccessors(a, kept, h.Volumes); found || !h.AcceptsDescent {
+		return want, links, found
+	}
+	return followDescent(a, kept, h)
 }
 
 func refuseDeletion(message string, args ...any) *Objection {
@@ -130,16 +140,22 @@ type dataVersion struct {
 	revision  int64
 }
 
+// passThrough returns the version that the next volume must have, if the archive was expected to have version v. ok is
+// false if the archive contradicts v.
+func (v dataVersion) passThrough(a model.Archive) (next dataVersion, ok bool) {
+	otherCluster := v.clusterID != "" && a.ClusterID != "" && a.ClusterID != v.clusterID
+	wentBack := a.Revision > 0 && a.Revision < v.revision
+	next = dataVersion{cmp.Or(a.RestoredClusterID, a.ClusterID, v.clusterID), cmp.Or(a.RestoredRevision, a.Revision, v.revision)}
+	return next, !otherCluster && !wentBack
+}
+
 // followSuccessors follows the chain of successors to a volume in use, and returns the cluster ID and the lowest revision that this volume must have.
 // links names the archives on the way.
 func followSuccessors(a model.Archive, kept map[string]model.Archive, used []string) (want dataVersion, links []string, found bool) {
 	for range len(kept) + 1 { // The loop is limited, because edited records may form a cycle.
-		otherCluster := want.clusterID != "" && a.ClusterID != "" && a.ClusterID != want.clusterID
-		wentBack := a.Revision > 0 && a.Revision < want.revision
-		if otherCluster || wentBack || a.Successor == "" || a.SuccessorGone {
+		if want, found = want.passThrough(a); !found || a.Successor == "" || a.SuccessorGone {
 			break
 		}
-		want = dataVersion{cmp.Or(a.RestoredClusterID, a.ClusterID, want.clusterID), cmp.Or(a.RestoredRevision, a.Revision, want.revision)}
 		if slices.Contains(used, a.Successor) {
 			return want, links, true
 		}

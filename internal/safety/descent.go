@@ -100,6 +100,43 @@ func findDescendants(a model.Archive, own []model.Archive) *v1alpha1.RestoreDesc
 	return &found
 }
 
+// followDescent searches the records for a way from an archive to the cluster's data on which no write was given up
+// (RulePruneOnlyReplaced). The results are those of followSuccessors.
+//
+// A restore also marks the archives whose loss the user has accepted, so the cluster IDs in ContinuedBy prove nothing
+// here. The way passes a restore only through the archive of that restore's source.
+func followDescent(a model.Archive, kept map[string]model.Archive, h Heir) (want dataVersion, links []string, found bool) {
+	type way struct {
+		last  model.Archive
+		want  dataVersion
+		links []string
+	}
+	names, reached := slices.Sorted(maps.Keys(kept)), map[string]bool{}
+	for queue := []way{{last: a}}; len(queue) > 0; queue = queue[1:] {
+		from := queue[0].last
+		next, ok := queue[0].want.passThrough(from)
+		// Only data that a task has verified is known to be the data of the other members too. No task verifies a
+		// VolumeSnapshot.
+		isVerified := from.Successor != "" && from.NoSuccessor == "" && !from.Snapshot
+		if !ok || !isVerified || from.ClusterID == "" || from.Revision == 0 {
+			continue
+		}
+		volumes, _ := listContinuations(from)
+		leadsTo := func(volume, clusterID string) bool {
+			return slices.Contains(volumes, volume) || (clusterID != "" && clusterID == from.RestoredClusterID)
+		}
+		if slices.ContainsFunc(h.Volumes, func(volume string) bool { return leadsTo(volume, h.ClusterID) }) {
+			return next, queue[0].links, true
+		}
+		for _, name := range names {
+			if !reached[name] && leadsTo(name, kept[name].ClusterID) {
+				reached[name], queue = true, append(queue, way{kept[name], next, append(slices.Clip(queue[0].links), name)})
+			}
+		}
+	}
+	return dataVersion{}, nil, false
+}
+
 // listContinuations returns the volumes and the restored clusters that an archive's own records name.
 func listContinuations(a model.Archive) (volumes, clusterIDs []string) {
 	if a.Continued != nil {

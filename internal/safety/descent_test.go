@@ -1,6 +1,7 @@
 package safety_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -83,6 +84,68 @@ func TestEarlierSnapshotIsListed(t *testing.T) {
 		}
 		if got := safety.ArchivesToRead(own, safety.Survey{}); len(got) != want {
 			t.Errorf("with a snapshot of the %s: got %d archives, want %d", volume, len(got), want)
+		}
+	}
+}
+
+// TestDeleteByDescent asks for the archive of a roll. Its successor was lost, and the cluster was then restored twice, each time
+// from another member.
+func TestDeleteByDescent(t *testing.T) {
+	type facts struct {
+		rolled, first, second model.Archive
+		h                     safety.Heir
+	}
+	const broken = "not known to be in use"
+	leaveOut := func(a *model.Archive) {
+		a.Successor, a.NoSuccessor, a.RestoredClusterID, a.RestoredRevision = "", v1alpha1.ArchiveLeftOut, "", 0
+	}
+	now := time.Now()
+	for name, c := range map[string]struct {
+		change func(*facts)
+		want   string
+	}{
+		"the records lead to the cluster": {func(*facts) {}, ""},
+		"prune does not follow them":      {func(f *facts) { f.h.AcceptsDescent = false }, broken},
+		"the archive was left out":        {func(f *facts) { leaveOut(&f.rolled) }, "writes that were not restored"},
+		"the archive was not verified":    {func(f *facts) { f.rolled.NoSuccessor = v1alpha1.ArchiveNotVerified }, "no task has verified"},
+		"a VolumeSnapshot":                {func(f *facts) { f.rolled.Snapshot = true }, broken},
+		"the first restore went back":     {func(f *facts) { leaveOut(&f.first) }, broken},
+		"the second restore went back":    {func(f *facts) { leaveOut(&f.second) }, broken},
+		"a source was deleted":            {func(f *facts) { f.first = model.Archive{} }, broken},
+		"a source had started empty":      {func(f *facts) { f.first.Revision = 19 }, broken},
+		"a source of another cluster":     {func(f *facts) { f.first.ClusterID = "c9" }, broken},
+		"a source without a revision":     {func(f *facts) { f.first.Revision = 0 }, broken},
+		"a source without an ID":          {func(f *facts) { f.first.ClusterID = "" }, broken},
+		"only the marks of the restores":  {func(f *facts) { f.rolled.Continued.Volumes = nil }, broken},
+		"the cluster has started empty":   {func(f *facts) { f.h.ClusterID = "c1" }, broken},
+		"the cluster's ID is unknown":     {func(f *facts) { f.h.ClusterID = "" }, broken},
+		"the cluster is behind":           {func(f *facts) { f.h.Revision = 2059 }, "lower revision"},
+		"the cluster has lost writes":     {func(f *facts) { f.h.LostWrites = now.Add(time.Hour) }, "was replaced after"},
+		"a circle":                        {func(f *facts) { f.second.RestoredClusterID, f.second.RestoredRevision = "c2", 1 }, broken},
+	} {
+		f := facts{
+			rolled: model.Archive{
+				Task: "roll", Time: now, ClusterID: "c1", Revision: 20, Successor: "lost", SuccessorGone: true,
+				Continued: &model.Continuation{Volumes: []string{"first"}, ClusterIDs: []string{"c2", "c3"}},
+			},
+			first: model.Archive{
+				ClusterID: "c1", Revision: 50, Successor: "lost too", SuccessorGone: true, RestoredClusterID: "c2", RestoredRevision: 1050,
+				Continued: &model.Continuation{ClusterIDs: []string{"c2", "c3"}},
+			},
+			second: model.Archive{
+				ClusterID: "c2", Revision: 1060, Successor: "replaced", RestoredClusterID: "c3", RestoredRevision: 2060,
+				Continued: &model.Continuation{ClusterIDs: []string{"c3"}},
+			},
+			h: safety.Heir{AcceptsDescent: true, Volumes: []string{"used"}, ClusterID: "c3", Revision: 2060},
+		}
+		c.change(&f)
+		kept := map[string]model.Archive{"rolled": f.rolled, "first": f.first, "second": f.second}
+		got := safety.PruneArchive(f.rolled, kept, f.h)
+		if (got == nil) != (c.want == "") || (got != nil && !strings.Contains(got.Message, c.want)) {
+			t.Errorf("%s: %+v, want %q", name, got, c.want)
+		}
+		if links := safety.ListLinks(f.rolled, kept, f.h); got == nil && !slices.Equal(links, []string{"first", "second"}) {
+			t.Errorf("%s: the links are %v, want first and second", name, links)
 		}
 	}
 }

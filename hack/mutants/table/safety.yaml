@@ -148,6 +148,13 @@ mutants:
   tests:
   - {package: ./internal/safety, run: '^TestPruneArchive$'}
 - rule: 17
+  description: prune follows the records of descent
+  file: internal/safety/data.go
+  old: 'found || !h.AcceptsDescent {'
+  new: 'found {'
+  tests:
+  - {package: ./internal/safety, run: '^TestDeleteByDescent$'}
+- rule: 17
   description: an archive is pruned whose successor is not in use
   file: internal/safety/data.go
   old: 'if slices.Contains(used, a.Successor) {'

@@ -23,6 +23,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/archives"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -79,7 +80,7 @@ subcommand, add the kind, as in sts/list.`,
 // archiveOptions are the options that all subcommands of archive share.
 type archiveOptions struct {
 	reading.Reader
-	// deletedNamespaces is the user's confirmation that the archives of deleted namespaces are no longer needed. Only prune has this flag.
+	// deletedNamespaces is the user's confirmation that the archives of deleted namespaces are no longer needed.
 	deletedNamespaces bool
 	// volumesUnlisted is true if PersistentVolumes could not be listed.
 	volumesUnlisted bool
@@ -208,7 +209,7 @@ func (o *archiveListOptions) explainedArchives(ctx context.Context) ([]model.Arc
 	for _, c := range clusters {
 		reports[c.Key] = new(health.Judge(c, judgement))
 	}
-	o.explainKept(ctx, client, all, reports, o.ServerNow())
+	archives.ExplainKept(all, o.findOwners(ctx, client, reports), o.ServerNow())
 	return all, ctx.Err()
 }
 

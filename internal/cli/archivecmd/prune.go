@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"slices"
 	"strconv"
@@ -38,8 +39,12 @@ import (
 // parallelDeletes is how many archives are deleted at once.
 const parallelDeletes = 16
 
+// archivePruneOptions are the options of prune and of delete, which select archives by age in the same way.
 type archivePruneOptions struct {
 	archiveOptions
+	// acceptsDescent is true for delete. See safety.Heir.
+	acceptsDescent bool
+
 	olderThan string
 	dryRun    kubeapi.DryRun
 	yes       bool
@@ -62,7 +67,7 @@ data, or a restore has found the volume empty. Data that a restore has left out 
 
 The command also keeps the archives of a cluster that is not Healthy, is hibernated, or has an unfinished task. The archives of a
 cluster that no longer exists are deleted only if the namespace is also gone and you add --deleted-namespaces. 'archive list -o
-wide' shows why each archive is kept. To delete such an archive anyway, use 'archive delete'.
+wide' shows why each archive is kept. 'archive delete' can also delete archives from before a restore, and any archive that you name.
 
 With --contexts, the command prunes one context at a time, and asks for confirmation in each context. An error in one context does
 not stop the others.
@@ -80,19 +85,24 @@ Exit codes:
 			return o.inContexts(cmd.Context(), args)
 		},
 	}
-	o.Flags = cmd.Flags()
-	o.Flags.StringVar(&o.olderThan, "older-than", "", "Minimum age of the archives to delete, for example 7d or 36h. Required.")
+	o.addSharedFlags(cmd, "Required.")
 	o.Flags.BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "Prune in all namespaces, and ignore --namespace.")
-	o.Flags.BoolVar(&o.deletedNamespaces, "deleted-namespaces", false, "Also delete the archives of deleted namespaces. "+
-		"These archives may be the last copies of their data.")
 	o.Flags.StringVarP(&o.Selector, "selector", "l", "", "Prune only clusters whose Etcd or StatefulSet has these labels.")
-	o.Flags.BoolVarP(&o.yes, "yes", "y", false, "Do not ask for confirmation.")
 	o.Flags.BoolVar(&o.Live.Live, "live", false, "Query the members to check the health of their clusters, instead of using the published status.")
 	o.Live.AddConnectionFlags(o.Flags, " Requires --live.", " Implies --live.")
 	o.contexts.Add(o.Flags)
+	return cmd
+}
+
+// addSharedFlags adds the flags that prune and delete have in common. ageUsage ends the help of --older-than.
+func (o *archivePruneOptions) addSharedFlags(cmd *cobra.Command, ageUsage string) {
+	o.Flags = cmd.Flags()
+	o.Flags.StringVar(&o.olderThan, "older-than", "", "Minimum age of the archives to delete, for example 7d or 36h. "+ageUsage)
+	o.Flags.BoolVar(&o.deletedNamespaces, "deleted-namespaces", false, "Also delete the archives of deleted namespaces. "+
+		"These archives may be the last copies of their data.")
+	o.Flags.BoolVarP(&o.yes, "yes", "y", false, "Do not ask for confirmation.")
 	sharedflags.AddDryRunFlag(cmd, &o.dryRun)
 	o.Flags.Lookup("dry-run").Usage = "`MODE` must be none, client or server. With client or server, only list the archives that would be deleted."
-	return cmd
 }
 
 // inContexts prunes in each context of --contexts, or in the current one.
@@ -147,8 +157,11 @@ func (o *archivePruneOptions) prune(ctx context.Context, args []string) (err err
 	return o.run(ctx)
 }
 
-// selection returns the archives to delete, and the other archives grouped by the reason for keeping them.
-func (o *archivePruneOptions) selection(ctx context.Context) (due []model.Archive, kept map[string][]model.Archive, err error) {
+// ownerFunc returns the state of an archive's cluster.
+type ownerFunc = func(model.Archive) archives.Owner
+
+// read returns the archives of the selected clusters.
+func (o *archivePruneOptions) read(ctx context.Context) ([]model.Archive, ownerFunc, error) {
 	selector := o.ParsedSelector
 	o.ParsedSelector = labels.Everything() // observe would apply the selector to members instead of clusters.
 	clusters, judgement, err := o.Observe(ctx)
@@ -168,30 +181,42 @@ func (o *archivePruneOptions) selection(ctx context.Context) (due []model.Archiv
 			reports[c.Key] = &r
 		}
 	}
+	if len(reports)+len(all) == 0 && o.acceptsDescent { // The argument may be the name of an archive.
+		return nil, nil, fmt.Errorf("no cluster %s%s. To delete archives by name, omit --older-than", o.Clusters[0].Name, o.ScopeSuffix())
+	}
 	if len(reports) == 0 && (len(all) == 0 || !selector.Empty()) {
 		o.Warn("no cluster is selected%s; see '%s'", o.ScopeSuffix(), advice.Plugin("archive list -A"))
 	}
 	if !selector.Empty() { // This saves a request for the namespace of each cluster that is not selected.
 		all = slices.DeleteFunc(all, func(a model.Archive) bool { return reports[a.Cluster] == nil })
 	}
-	o.explainKept(ctx, o.client, all, reports, o.ServerNow().Add(-o.age))
-	kept = map[string][]model.Archive{}
+	return all, o.findOwners(ctx, o.client, reports), nil
+}
+
+// split returns the archives to delete, and the archives to keep with their reasons.
+func (o *archivePruneOptions) split(all []model.Archive, ownerOf ownerFunc, acceptsDescent bool) (due, kept []model.Archive) {
+	all = slices.Clone(all)
+	archives.ExplainKept(all, func(a model.Archive) archives.Owner {
+		owner := ownerOf(a)
+		owner.Heir.AcceptsDescent = acceptsDescent
+		return owner
+	}, o.ServerNow().Add(-o.age))
 	for _, a := range all {
 		switch {
 		case a.State == model.ArchiveDeleting:
 		case a.KeptBecause != "":
-			kept[a.KeptBecause] = append(kept[a.KeptBecause], a)
+			kept = append(kept, a)
 		default:
 			due = append(due, a)
 		}
 	}
-	return due, kept, ctx.Err()
+	return due, kept
 }
 
-// explainKept sets KeptBecause of each archive that pruning keeps. Archives that are newer than before are too young.
-func (o *archiveOptions) explainKept(ctx context.Context, client dynamic.Interface, all []model.Archive, reports map[model.Key]*health.Report, before time.Time) {
+// findOwners returns a function that reads each namespace once.
+func (o *archiveOptions) findOwners(ctx context.Context, client dynamic.Interface, reports map[model.Key]*health.Report) ownerFunc {
 	namespaces := map[string]archives.Owner{}
-	archives.ExplainKept(all, func(a model.Archive) archives.Owner {
+	return func(a model.Archive) archives.Owner {
 		owner, asked := namespaces[a.Cluster.Namespace]
 		if !asked && a.Cluster.Namespace != "" {
 			owner = o.readNamespace(ctx, client, a.Cluster.Namespace)
@@ -201,7 +226,7 @@ func (o *archiveOptions) explainKept(ctx context.Context, client dynamic.Interfa
 			owner.Found(r)
 		}
 		return owner
-	}, before)
+	}
 }
 
 // readNamespace returns the facts about a namespace that pruning needs. The result is empty if the user may not read the namespace.
@@ -222,6 +247,42 @@ func (o *archivePruneOptions) listCommand() advice.Command {
 	return list.In(o.InNamespace)
 }
 
+// printKept says why archives are kept. prune may handle a fleet, and so prints one line for each reason.
+func (o *archivePruneOptions) printKept(w io.Writer, kept []model.Archive) {
+	byReason := map[string][]model.Archive{}
+	for _, a := range kept {
+		if o.acceptsDescent {
+			o.PrintMessage(w, fmt.Sprintf("keeps %s of %s: %s", a.Name, a.Member, a.KeptBecause))
+		} else {
+			byReason[a.KeptBecause] = append(byReason[a.KeptBecause], a)
+		}
+	}
+	for _, why := range slices.Sorted(maps.Keys(byReason)) {
+		first := byReason[why][0]
+		o.PrintMessage(w, fmt.Sprintf("keeps %s: %s (first: %s of %s -n %s)",
+			describeArchives(byReason[why]), why, first.Name, first.Cluster.Argument(), first.Cluster.Namespace))
+	}
+	if len(byReason) > 0 {
+		o.PrintMessage(o.ErrOut, fmt.Sprintf("note: '%s' shows why each archive is kept.", o.listCommand()))
+	}
+	if len(kept) > 0 {
+		o.PrintMessage(o.ErrOut, "note: If you no longer need the data of a kept archive, pass its name to 'archive delete'.")
+	}
+}
+
+// adviseDelete prints a command for each cluster of the archives that delete would select and prune keeps.
+func (o *archivePruneOptions) adviseDelete(more []model.Archive) {
+	for len(more) > 0 {
+		cluster := more[0].Cluster
+		isOfCluster := func(a model.Archive) bool { return a.Cluster == cluster }
+		others := slices.DeleteFunc(slices.Clone(more), isOfCluster)
+		command := advice.Plugin("archive delete").For(cluster).With("--older-than", o.olderThan).With("--dry-run")
+		o.PrintMessage(o.ErrOut, fmt.Sprintf("note: The records of later tasks show that the cluster has the data of %s. To see what you can delete, run %s",
+			plural.Of(len(more)-len(others), "kept archive"), command.Quoted()))
+		more = others
+	}
+}
+
 func describeArchives(all []model.Archive) string {
 	var size int64
 	for _, a := range all {
@@ -231,9 +292,13 @@ func describeArchives(all []model.Archive) string {
 }
 
 func (o *archivePruneOptions) run(ctx context.Context) error {
-	due, kept, err := o.selection(ctx)
+	all, ownerOf, err := o.read(ctx)
 	if err != nil {
 		return err
+	}
+	due, kept := o.split(all, ownerOf, o.acceptsDescent)
+	if ctx.Err() != nil {
+		return ctx.Err()
 	}
 	list := o.ErrOut
 	if o.dryRun != kubeapi.DryRunNone {
@@ -244,13 +309,13 @@ func (o *archivePruneOptions) run(ctx context.Context) error {
 			return err
 		}
 	}
-	for _, why := range slices.Sorted(maps.Keys(kept)) {
-		first := kept[why][0]
-		o.PrintMessage(list, fmt.Sprintf("keeps %s: %s (first: %s of %s -n %s)",
-			describeArchives(kept[why]), why, first.Name, first.Cluster.Argument(), first.Cluster.Namespace))
-	}
-	if len(kept) > 0 {
-		o.PrintMessage(o.ErrOut, fmt.Sprintf("note: '%s' shows why each archive is kept. 'archive delete' deletes an archive by name.", o.listCommand()))
+	o.printKept(list, kept)
+	if !o.acceptsDescent {
+		if o.dryRun == kubeapi.DryRunNone { // The advice must not rely on the records of archives that this run deletes.
+			all = kept
+		}
+		more, _ := o.split(all, ownerOf, true)
+		o.adviseDelete(slices.DeleteFunc(more, func(a model.Archive) bool { return slices.Contains(due, a) }))
 	}
 	if o.volumesUnlisted && len(due) == 0 {
 		return errors.New("nothing was pruned, because PersistentVolumes cannot be listed. Have an administrator run the command")
@@ -271,10 +336,10 @@ func (o *archivePruneOptions) run(ctx context.Context) error {
 		return err
 	}
 	if !o.yes { // A cluster may have failed during the prompt.
-		still, _, err := o.selection(ctx)
-		if err != nil {
+		if all, ownerOf, err = o.read(ctx); err != nil {
 			return err
 		}
+		still, _ := o.split(all, ownerOf, o.acceptsDescent)
 		due = slices.DeleteFunc(still, func(a model.Archive) bool {
 			return !slices.ContainsFunc(due, func(b model.Archive) bool { return a.UID == b.UID })
 		})

@@ -51,7 +51,7 @@ func ExplainKept(all []model.Archive, ownerOf func(model.Archive) Owner, before 
 			continue
 		}
 		if a.KeptBecause == "" && a.RestoredClusterID != "" && hasOlderKeptArchive(all, a) {
-			all[i].KeptBecause = "an older archive is kept, and this source of a restore has newer data"
+			all[i].KeptBecause = "a restore used this data, and deleting the archive would leave only older archives"
 		}
 		if all[i].KeptBecause != "" {
 			for _, name := range safety.ListLinks(a, volumes, ownerOf(a).Heir) {
@@ -61,7 +61,7 @@ func ExplainKept(all []model.Archive, ownerOf func(model.Archive) Owner, before 
 	}
 	for i, a := range all {
 		if isLink[a.Name] && !a.Snapshot && a.KeptBecause == "" && a.State != model.ArchiveDeleting {
-			all[i].KeptBecause = "an older archive is kept, and could never be pruned without this archive"
+			all[i].KeptBecause = "an older archive is kept, and only this archive shows where the older archive's data went"
 		}
 	}
 }

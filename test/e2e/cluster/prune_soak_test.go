@@ -36,4 +36,5 @@ func TestPruneAfterRestore(t *testing.T) {
 		}
 	}
 	s.Plugin(t, "archive", "prune", s.Ref, "--older-than=0", "--yes").Contains(t, 0, "freed 2 archives", "keeps 1 archive")
+	s.Plugin(t, "archive", "delete", s.Ref, "--older-than=0", "--yes").Contains(t, 0, "freed 0 archives", pods[2]+": this volume may have writes")
 }
