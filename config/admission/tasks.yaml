@@ -3,6 +3,7 @@
 # task, and requires the same verb. The verb on etcdmembertasks is the name of the field in spec.config: rollPods, rollVolumes, archive,
 # restore, defragment, moveLeader, snapshot, upgrade or replace. Clients other than the controller also need the verb to remove the task's
 # finalizer, or one of this project's annotations or labels. Such a removal ends the task's holds without any cleanup.
+# For a restore with verifyOnly and without backupOf, the verb rehearse is enough.
 #
 # An image has access to the members' data and keys, and a PVC can belong to anyone. Therefore, choosing an image requires the verb
 # anyImage, and choosing a PVC requires anyClaim. So does reading an archive that is older than its namespace. An etcd flag can do as much
@@ -40,6 +41,10 @@ spec:
     expression: variables.pod != '' && variables.rights.check('*').allowed() && !authorizer.group('*').resource('*').check('*').allowed()
   - name: types
     expression: "dyn((object == null ? oldObject : object).spec.config).map(type, type)"
+  - name: rehearses
+    expression: >-
+      [(object == null ? oldObject : object).spec.config].all(c, c.?restore.?verifyOnly.orValue(false) && !has(c.restore.backupOf)) &&
+      variables.rights.check('rehearse').allowed()
   # The controller that empties a deleted namespace does not have these verbs.
   - name: cleared
     expression: request.operation == 'DELETE' && has(namespaceObject.metadata.deletionTimestamp)
@@ -55,7 +60,7 @@ spec:
       !f.matches('^(auto-tls|cert|cipher|client|cors|host|key|listen-client|advertise-client|peer|self-signed|tls|trusted-ca)(-|$)') &&
       !(f.startsWith('proxy') && !object.spec.config.upgrade.?setFlags.orValue([]).exists(s, s.startsWith('proxy'))))
   validations:
-  - expression: "variables.cleared || !variables.wildcard && (variables.controls || variables.types.all(type, variables.rights.check(type).allowed()))"
+  - expression: "variables.cleared || !variables.wildcard && (variables.controls || variables.rehearses || variables.types.all(type, variables.rights.check(type).allowed()))"
     reason: Forbidden
     messageExpression: >-
       (request.operation == 'UPDATE' && object.spec == oldObject.spec ? 'to change the finalizer, annotations or labels of' : 'to create, pause, resume, abort or delete') +
@@ -74,7 +79,11 @@ spec:
     messageExpression: >-
       'to change the flag ' + string(variables.riskyFlags[0]) + ' of etcd requires the verb anyImage on etcdmembertasks.druid.gardener.cloud; see ClusterRole etcdmember-operator'
     message: to change this flag of etcd requires the verb anyImage on etcdmembertasks.druid.gardener.cloud
-  - expression: request.operation != 'CREATE' || !object.spec.config.?restore.?claimName.hasValue() || variables.rights.check('anyClaim').allowed()
+  # The controller rejects a task with scheduledClaim that names another PVC than the cluster's snapshot CronJob.
+  - expression: >-
+      request.operation != 'CREATE' || !object.spec.config.?restore.?claimName.hasValue() ||
+      object.spec.config.restore.?verifyOnly.orValue(false) && object.spec.config.restore.?scheduledClaim.orValue(false) ||
+      variables.rights.check('anyClaim').allowed()
     reason: Forbidden
     message: restoring from a PVC requires the verb anyClaim on etcdmembertasks.druid.gardener.cloud
   - expression: request.operation != 'CREATE' || !object.spec.config.?restore.?readOlderArchives.orValue(false) || variables.rights.check('anyClaim').allowed()

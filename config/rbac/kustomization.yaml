@@ -15,3 +15,4 @@ resources:
 - operator-restricted.yaml
 - restorer.yaml
 - restorer-restricted.yaml
+- rehearser.yaml

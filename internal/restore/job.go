@@ -182,6 +182,8 @@ type Job struct {
 	Damaged   bool `json:"damaged,omitempty"`
 	AllowLoss bool `json:"allowLoss,omitempty"`
 	AddLog    bool `json:"addLog,omitempty"`
+	// Rehearse is true if the worker starts etcd on the new data, which no member can use afterwards.
+	Rehearse bool `json:"rehearse,omitempty"`
 	// Checkpoints is true if the worker hashes the source, so that the source can be compared with other copies. That reads every value.
 	Checkpoints bool `json:"checkpoints,omitempty"`
 	// Ends lists the last revisions of those copies, at which the source is hashed too. Indexes lists their last requests.
@@ -223,6 +225,9 @@ type Made struct {
 	Log  string `json:"log,omitempty"`
 	// Snapshot has the name and the time of the file that the worker has read from a PVC.
 	Snapshot string `json:"snapshot,omitempty"`
+	// File is the path of that file on the PVC. Rehearsed is true if etcd has started on the new data.
+	File      string `json:"file,omitempty"`
+	Rehearsed bool   `json:"rehearsed,omitempty"`
 	// LogEnd is the last entry of that WAL which was applied. It is 0 if the WAL did not continue the snapshot.
 	LogEnd uint64 `json:"logEnd,omitempty"`
 	// From describes the source, including the writes from the WAL.

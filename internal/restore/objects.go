@@ -24,6 +24,8 @@ type Objects struct {
 	BackupReader Worker
 	// Scheduled is the newest snapshot of the cluster's schedule. It is nil if no CronJob of the plugin has saved a snapshot.
 	Scheduled *model.ScheduledSnapshot
+	// ScheduledClaim is the PVC to which that CronJob saves. It is set only if the request has to name that PVC.
+	ScheduledClaim string
 	// ArchiveReaders has the workers that survey archives, by the name of the archive.
 	ArchiveReaders map[string]Worker
 	// MissingSnapshotClaim names a PVC that the plugin has yet to create from the requested VolumeSnapshot. It is empty if no PVC is missing.

@@ -20,7 +20,7 @@ const (
 
 	// Restarting follows Preparing if the StatefulSet is scaled to zero and a quorum has intact data. The members start, and nothing is restored.
 	Restarting Phase = "Restarting"
-	// CheckingBackup is the phase of a task that only checks whether the latest backup can be restored.
+	// CheckingBackup is the phase of a task that only checks whether a backup can be restored.
 	CheckingBackup Phase = "CheckingBackup"
 	// Aborting returns the members to their old data, because the user has aborted the task before the point of no return.
 	Aborting Phase = "Aborting"

@@ -25,6 +25,8 @@ const (
 	ReadBackup step.Name = "ReadBackup"
 	// RecordBackup records the state of the data on that temporary volume.
 	RecordBackup step.Name = "RecordBackup"
+	// RecordRehearsal records the backup on which etcd has started.
+	RecordRehearsal step.Name = "RecordRehearsal"
 	// ReadAsOwner deletes the worker that lacks permission to read the snapshot on a PVC. The next worker reads the snapshot as the user in the step's
 	// argument.
 	ReadAsOwner step.Name = "ReadAsOwner"
@@ -110,6 +112,7 @@ var Steps = map[step.Name]safety.Effect{
 	step.HoldMember:   safety.StopsMember,
 
 	CheckEmptyVolumes:  noEffect,
+	RecordRehearsal:    noEffect,
 	RemoveLostWorker:   noEffect,
 	step.ReleaseMember: noEffect,
 	StartMembers:       noEffect,

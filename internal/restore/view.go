@@ -69,6 +69,8 @@ type View struct {
 	OldCluster *v1alpha1.RestoreOldCluster
 	// Backup is the result of reading the latest backup. It is nil if the backup was not read.
 	Backup *v1alpha1.RestoreBackup
+	// Rehearsal is the recorded result of a rehearsal. Its name of the backup is empty until then.
+	Rehearsal v1alpha1.RestoreRehearsal
 	// FromBackup is true if the backup is recorded as the source.
 	FromBackup bool
 	// Tried is true if workers have tried the new volumes and the connection between the workers.
@@ -229,6 +231,11 @@ func (v *View) WantsNoMembers() bool { return v.Hibernated || (v.Set.Replicas ==
 // mistake.
 func (v *View) IsFresh() bool {
 	return !v.Identified && !v.Druid && hasNoData(v.Data)
+}
+
+// IsRehearsal reports whether a task that only verifies a backup builds a member's data, and starts etcd on that data.
+func (v *View) IsRehearsal() bool {
+	return IsTrue(v.Request.VerifyOnly) && (v.Request.Source != v1alpha1.RestoreFromBackup || IsTrue(v.Request.Rehearse))
 }
 
 // IsNewCluster reports whether the task fills a new cluster. Archives of the cluster's name then belong to an earlier cluster.

@@ -1697,6 +1697,16 @@ spec:
                           readOlderArchives lets the task read archives that are older than the task's namespace, and may belong to an earlier tenant. Setting
                           the field requires the verb anyClaim on etcdmembertasks. Without the field, such archives count as unread.
                         type: boolean
+                      rehearse:
+                        description: rehearse lets a task with verifyOnly also build
+                          a member's data from etcd-druid's backup, and start etcd
+                          on that data.
+                        type: boolean
+                      scheduledClaim:
+                        description: |-
+                          scheduledClaim declares that the cluster's snapshot CronJob saves to claimName, which the controller checks. A task with verifyOnly then
+                          does not require the verb anyClaim.
+                        type: boolean
                       source:
                         description: |-
                           source is Survivor (the most advanced remaining member), Archive (an archive of an earlier task), Backup (the latest backup in
@@ -1712,7 +1722,7 @@ spec:
                       verifyOnly:
                         description: |-
                           verifyOnly ends the task after the backup has been restored to a temporary volume and checked. The cluster is not changed, and can
-                          keep serving.
+                          keep serving. The task gives way to any other task. A file or a snapshot on a PVC is always rehearsed.
                         type: boolean
                     required:
                     - archive
@@ -1728,8 +1738,14 @@ spec:
                         without a member
                       rule: '!has(self.compareBackup) || (self.source == ''Survivor''
                         && !has(self.member))'
-                    - message: verifyOnly may be set only if source is Backup
-                      rule: '!has(self.verifyOnly) || self.source == ''Backup'''
+                    - message: verifyOnly may be set only if source is Backup, File
+                        or Claim
+                      rule: '!has(self.verifyOnly) || self.source in [''Backup'',
+                        ''File'', ''Claim'']'
+                    - message: rehearse and scheduledClaim may be set only if verifyOnly
+                        is true
+                      rule: '!(has(self.rehearse) || has(self.scheduledClaim)) ||
+                        (has(self.verifyOnly) && self.verifyOnly)'
                     - message: claimName must be set if, and only if, source is Claim
                       rule: has(self.claimName) == (self.source == 'Claim')
                     - message: path may be set only if source is Claim
@@ -4203,6 +4219,58 @@ spec:
                         type: integer
                     required:
                     - reason
+                    type: object
+                  rehearsal:
+                    description: rehearsal is the result of a successful rehearsal.
+                    properties:
+                      age:
+                        description: age is the time from takenAt to the end of the
+                          rehearsal.
+                        type: string
+                      alarms:
+                        description: alarms lists the alarms that the restored data
+                          keeps, such as NOSPACE.
+                        items:
+                          maxLength: 64
+                          type: string
+                        maxItems: 8
+                        type: array
+                        x-kubernetes-list-type: set
+                      backup:
+                        description: backup names the backup, in the form of the plugin's
+                          --from. The name of an uploaded file is what the client
+                          has stated.
+                        maxLength: 2048
+                        minLength: 1
+                        type: string
+                      keys:
+                        description: keys is the number of keys after etcd has started,
+                          excluding deleted keys.
+                        format: int64
+                        minimum: 0
+                        type: integer
+                      revision:
+                        description: revision is the last revision in the backup.
+                        format: int64
+                        minimum: 1
+                        type: integer
+                      takenAt:
+                        description: |-
+                          takenAt is the time up to which the backup contains all writes. The time of a snapshot comes from the name that the plugin has given to
+                          the file. The field is absent if the time is unknown.
+                        format: date-time
+                        pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                        type: string
+                      took:
+                        description: took is the time from the task's first step until
+                          etcd had started. That includes the new volume and the upload
+                          of a file.
+                        type: string
+                    required:
+                    - backup
+                    - keys
+                    - revision
+                    - took
                     type: object
                   replicas:
                     description: replicas is the number of replicas that the StatefulSet

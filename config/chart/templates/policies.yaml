@@ -900,7 +900,7 @@ spec:
       - etcdmembertasks
   validations:
   - expression: variables.cleared || !variables.wildcard && (variables.controls ||
-      variables.types.all(type, variables.rights.check(type).allowed()))
+      variables.rehearses || variables.types.all(type, variables.rights.check(type).allowed()))
     message: an EtcdMemberTask requires the verb of its type on etcdmembertasks.druid.gardener.cloud
     messageExpression: '(request.operation == ''UPDATE'' && object.spec == oldObject.spec
       ? ''to change the finalizer, annotations or labels of'' : ''to create, pause,
@@ -922,6 +922,7 @@ spec:
       see ClusterRole etcdmember-operator'''
     reason: Forbidden
   - expression: request.operation != 'CREATE' || !object.spec.config.?restore.?claimName.hasValue()
+      || object.spec.config.restore.?verifyOnly.orValue(false) && object.spec.config.restore.?scheduledClaim.orValue(false)
       || variables.rights.check('anyClaim').allowed()
     message: restoring from a PVC requires the verb anyClaim on etcdmembertasks.druid.gardener.cloud
     reason: Forbidden
@@ -940,6 +941,9 @@ spec:
   - expression: 'dyn((object == null ? oldObject : object).spec.config).map(type,
       type)'
     name: types
+  - expression: '[(object == null ? oldObject : object).spec.config].all(c, c.?restore.?verifyOnly.orValue(false)
+      && !has(c.restore.backupOf)) && variables.rights.check(''rehearse'').allowed()'
+    name: rehearses
   - expression: request.operation == 'DELETE' && has(namespaceObject.metadata.deletionTimestamp)
     name: cleared
   - expression: request.operation == 'UPDATE' && object.spec == oldObject.spec &&

@@ -824,6 +824,33 @@ rules:
   - get
   - list
   - watch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-rehearser
+rules:
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdmembertasks
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - rehearse
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdmembers
+  verbs:
+  - get
+  - list
+  - watch
 {{- if $limit }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

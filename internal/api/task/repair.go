@@ -17,10 +17,15 @@ func RepairOf(t *v1alpha1.EtcdMemberTask) safety.Repair {
 	switch c := t.Spec.Config; {
 	case c.Replace != nil && len(t.Spec.Members) == 1:
 		return safety.Repair{Type: safety.RepairByReplace, Member: t.Spec.Members[0].Name}
-	case c.Restore != nil && !ptr.Deref(c.Restore.VerifyOnly, false):
+	case c.Restore != nil && !OnlyVerifies(c):
 		return safety.Repair{Type: safety.RepairByRestore}
 	}
 	return safety.Repair{}
+}
+
+// OnlyVerifies reports whether a task only verifies a backup. Such a task changes nothing, and gives way to any other task.
+func OnlyVerifies(c v1alpha1.TaskConfig) bool {
+	return c.Restore != nil && ptr.Deref(c.Restore.VerifyOnly, false)
 }
 
 // Summarize returns the facts of an unfinished task that decide whether the task gives way.

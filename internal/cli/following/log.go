@@ -161,7 +161,7 @@ func (w *TaskProgress) listFinishedMembers(t, last *v1alpha1.EtcdMemberTask) (li
 	for _, m := range t.Status.Members {
 		at := afterSteps(t, m.Name, cmp.Or(m.FinishedAt, &metav1.Time{Time: w.ServerNow()}).Time)
 		switch {
-		case was[m.Name] == m.Phase:
+		case was[m.Name] == m.Phase, task.OnlyVerifies(t.Spec.Config):
 		case m.Phase == v1alpha1.TaskMemberDone:
 			d, _ := task.MemberTook(m, w.Now())
 			lines = append(lines, logLine{at, fmt.Sprintf("%s: done in %s (%s)", m.Name, d.Round(time.Second), task.ProgressOf(t))})

@@ -58,6 +58,10 @@ func MissingRoles(ctx context.Context, access accessReviewer, t *v1alpha1.EtcdMe
 	typ, _ := task.TypeOf(t.Spec.Config)
 	switch tasks := v1alpha1.EtcdMemberTaskResource.Resource; {
 	case !denied("create", tasks) && !denied(string(typ), tasks):
+	case task.OnlyVerifies(t.Spec.Config) && t.Spec.Config.Restore.BackupOf == "":
+		if denied("create", tasks) || denied("rehearse", tasks) {
+			roles = append(roles, "etcdmember-rehearser")
+		}
 	case typ == task.Restore:
 		roles = append(roles, "etcdmember-restorer-restricted")
 	default:

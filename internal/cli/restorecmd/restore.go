@@ -1,4 +1,4 @@
-// Package restorecmd implements restore, and the task that verifies a backup of etcd-druid.
+// Package restorecmd implements restore, and the task that verifies a backup.
 package restorecmd
 
 import (
@@ -10,7 +10,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
@@ -242,8 +241,15 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 			return nil, err
 		}
 	}
-	if !ptr.Deref(o.TaskConfig.Restore.VerifyOnly, false) && o.mayReadAnyClaim(ctx) {
-		o.TaskConfig.Restore.ReadOlderArchives = new(true)
+	onlyVerifies := task.OnlyVerifies(o.TaskConfig)
+	switch r := o.TaskConfig.Restore; {
+	case !onlyVerifies && o.mayReadAnyClaim(ctx):
+		r.ReadOlderArchives = new(true)
+	case onlyVerifies && r.ClaimName != "" && !o.mayReadAnyClaim(ctx):
+		r.ScheduledClaim = new(true)
+	}
+	if onlyVerifies { // The result names the snapshot, and not its directory.
+		o.restore.from = o.restore.at.String()
 	}
 	t := task.New(c.Key, members, o.TaskConfig, task.Options{ProgressDeadline: o.ProgressDeadline})
 	if o.restore.file != "" {
@@ -252,20 +258,22 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 	if o.planOnly {
 		metav1.SetMetaDataAnnotation(&t.ObjectMeta, v1alpha1.AnnotationPlan, "true")
 	}
-	if o.afterwards != "" {
+	if o.afterwards != "" && !onlyVerifies {
 		metav1.SetMetaDataAnnotation(&t.ObjectMeta, v1alpha1.AnnotationAfterwards, o.afterwards)
 	}
 	if err := o.SetNotAfter(t); err != nil {
 		return nil, err
 	}
-	if err := o.Granter().Offer(ctx, o.FindMissingGrants(ctx, c)); err != nil {
-		return nil, err
+	if !onlyVerifies { // Such a task queries no member.
+		if err := o.Granter().Offer(ctx, o.FindMissingGrants(ctx, c)); err != nil {
+			return nil, err
+		}
 	}
 	if err := o.CreateMembers(ctx, t, kubeapi.DryRunNone, o.ErrOut); err != nil {
 		return nil, err
 	}
 	reads := "the backup, and changes nothing"
-	if !ptr.Deref(o.TaskConfig.Restore.VerifyOnly, false) {
+	if !onlyVerifies {
 		reads = "the members' data, and changes nothing until you confirm"
 		metav1.SetMetaDataAnnotation(&t.ObjectMeta, v1alpha1.AnnotationAttendedAt, taskclient.AttendedAt(o.ServerNow()))
 	}
@@ -279,7 +287,7 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 
 // announceEndingTask says that a waiting task gives way to the restore. A plan must not end a task that has begun, so the plan is refused instead.
 func (o *restoreOptions) announceEndingTask(c *model.Cluster) error {
-	if ptr.Deref(o.TaskConfig.Restore.VerifyOnly, false) {
+	if task.OnlyVerifies(o.TaskConfig) {
 		return nil
 	}
 	for _, other := range c.MemberTasks {
@@ -295,12 +303,14 @@ func (o *restoreOptions) announceEndingTask(c *model.Cluster) error {
 	return nil
 }
 
+func (o *restoreOptions) removeDownload() {
+	if dir := o.restore.target.tempDir; dir != "" {
+		_ = os.RemoveAll(dir)
+	}
+}
+
 func (o *restoreOptions) run(ctx context.Context) error {
-	defer func() {
-		if dir := o.restore.target.tempDir; dir != "" {
-			_ = os.RemoveAll(dir)
-		}
-	}()
+	defer o.removeDownload()
 	if same := o.findSameRestore(ctx); same != nil {
 		return o.FollowSameTask(ctx, same)
 	}

@@ -69,6 +69,20 @@ func (r *Replay) Run(ctx context.Context) (string, error) {
 	if r.Last <= r.After {
 		return file, r.copyDatabase(ctx, file)
 	}
+	return file, r.apply(ctx, file)
+}
+
+// TryStart shows that etcd can start with a database. The database is moved to the work directory, and the result is its new path.
+func TryStart(ctx context.Context, etcd, database, work string) (string, error) {
+	r, file := &Replay{Database: database, Move: true, Log: &raftlog.Log{}, Etcd: etcd, Work: work}, filepath.Join(work, "member", "snap", "db")
+	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+		return "", fmt.Errorf("making a directory for the database: %w", err)
+	}
+	return file, r.apply(ctx, file)
+}
+
+// apply runs etcd on a copy of the database in file.
+func (r *Replay) apply(ctx context.Context, file string) error {
 	var old membership
 	log := &newLog{}
 	copies, copying := errgroup.WithContext(ctx)
@@ -80,11 +94,11 @@ func (r *Replay) Run(ctx context.Context) (string, error) {
 		return backend.Update(file, backend.Unsynced, func(tx *bbolt.Tx) error { return errors.Join(old.read(tx), clearMembers(tx), setApplied(tx, 0, 0)) })
 	})
 	if err := copies.Wait(); err != nil {
-		return "", err
+		return err
 	}
 	said, err := r.runEtcd(ctx)
 	if err != nil {
-		return "", err
+		return err
 	}
 	for _, e := range log.ofMembers {
 		old.apply(e)
@@ -100,7 +114,7 @@ func (r *Replay) Run(ctx context.Context) (string, error) {
 		}
 		return errors.Join(old.putBack(tx), setApplied(tx, r.Last, r.Log.Term(r.Last)))
 	})
-	return file, errors.Join(err, os.RemoveAll(filepath.Join(r.Work, "member", "wal")))
+	return errors.Join(err, os.RemoveAll(filepath.Join(r.Work, "member", "wal")))
 }
 
 // copyDatabase copies all pages, but neither a snapshot's checksum nor the space that etcd has preallocated.

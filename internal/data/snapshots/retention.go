@@ -66,11 +66,14 @@ func parseFileName(name string, size int64) Snapshot {
 // SavedByJob says whether a file has the name that a Job gives to a snapshot.
 func SavedByJob(file string) bool { return saved.MatchString(filepath.Base(file)) }
 
+// TimeOf returns the time in the name that a Job has given to a snapshot. It returns the zero time for any other name.
+func TimeOf(location string) time.Time { return parseFileName(filepath.Base(location), 0).Time }
+
 // Describe returns the location of a snapshot and its time. The time is taken from the name that a Job has given, or else is when the file
 // was modified. A zero time is left out.
 func Describe(location string, modified time.Time) string {
 	const layout = time.DateTime + " UTC"
-	switch at := parseFileName(filepath.Base(location), 0).Time; {
+	switch at := TimeOf(location); {
 	case !at.IsZero():
 		return location + ", saved " + at.UTC().Format(layout)
 	case !modified.IsZero():

@@ -68,6 +68,12 @@ func (o *memberTaskObject) isUnfinished() bool {
 	return !v1alpha1.TaskPhase(o.Status.Value.Phase.Value).Finished()
 }
 
+// onlyVerifies reports whether the task only verifies a backup. Such a task says nothing about the cluster, and is in no other task's way.
+func (o *memberTaskObject) onlyVerifies() bool {
+	var r v1alpha1.Restore
+	return json.Unmarshal(o.Spec.Value.Config.Value["restore"], &r) == nil && r.VerifyOnly != nil && *r.VerifyOnly
+}
+
 func (o *memberTaskObject) task() model.MemberTask {
 	st := o.Status.Value
 	t := model.MemberTask{
@@ -116,7 +122,7 @@ func (o *memberTaskObject) task() model.MemberTask {
 func (b *builder) failedTasks() {
 	var ended []*memberTaskObject
 	for i := range b.memberTasks {
-		if o := &b.memberTasks[i]; !o.isUnfinished() {
+		if o := &b.memberTasks[i]; !o.isUnfinished() && !o.onlyVerifies() {
 			ended = append(ended, o)
 		}
 	}
@@ -145,7 +151,7 @@ func (b *builder) unfinishedTasks() {
 	for i := range b.memberTasks {
 		o := &b.memberTasks[i]
 		switch c, t := b.clusters[b.resolve(o.clusterKey())], o.task(); {
-		case c == nil:
+		case c == nil, o.onlyVerifies():
 		case o.isUnfinished():
 			t.Abandoned = safety.Attendance{
 				At: o.Metadata.Annotations.Value[v1alpha1.AnnotationAttendedAt], Confirmed: o.Spec.Value.Finish.Value, Generation: int64(o.Metadata.Generation.Value),

@@ -64,6 +64,19 @@ func (c *Client) ReadNewest(ctx context.Context, cluster model.Key, pods []corev
 	return newest, nil
 }
 
+// ReadClaim returns the PVC to which a cluster's CronJob saves. It returns an empty string if no such PVC is known.
+func (c *Client) ReadClaim(ctx context.Context, cluster model.Key) (string, error) {
+	job, err := c.findOwnCronJob(ctx, cluster)
+	if job == nil {
+		return "", err
+	}
+	below, isClaim := strings.CutPrefix(locationOf(&job.Spec.JobTemplate.Spec.Template.Spec, cluster.Name), "pvc/")
+	if claim, _, _ := strings.Cut(below, "/"); isClaim {
+		return claim, nil
+	}
+	return "", nil
+}
+
 // findSuccess returns how the container that saves a snapshot has ended. It returns nil for other pods, and unless the container has succeeded.
 func findSuccess(pod *corev1.Pod) *corev1.ContainerStateTerminated {
 	for _, status := range pod.Status.ContainerStatuses {

@@ -1,6 +1,7 @@
 package decide
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -191,5 +193,43 @@ func TestSuperseded(t *testing.T) {
 	w.Request.AllowDataLoss = new(true)
 	if _, d := w.run(t); !strings.Contains(d.Message, "supersedes the backup, which has revision 150") {
 		t.Error(d.Message)
+	}
+}
+
+func TestRehearsal(t *testing.T) {
+	const restored = "b was restored in 1m0s, and etcd has started with revision 150 and 7 keys"
+	build := []string{"RebuildSource main-0", "RecordRehearsal", "CleanUp"}
+	onClaim := v1alpha1.Restore{Source: v1alpha1.RestoreFromClaim, ClaimName: "backups", ScheduledClaim: new(true)}
+	for name, c := range map[string]struct {
+		request       v1alpha1.Restore
+		scheduled     string
+		sender        restore.Worker
+		reason, words string
+		steps         []string
+	}{
+		"a file":              {request: v1alpha1.Restore{Source: v1alpha1.RestoreFromFile}, words: restored, steps: build},
+		"etcd-druid's backup": {request: v1alpha1.Restore{Source: v1alpha1.RestoreFromBackup, Rehearse: new(true)}, words: restored, steps: slices.Concat(readBack, build)},
+		"the schedule's PVC":  {request: onClaim, scheduled: "backups", words: restored, steps: build},
+		"another PVC":         {request: onClaim, scheduled: "other", reason: v1alpha1.TaskReasonDenied, words: "does not save to PVC backups"},
+		"an old agent": {
+			request: onClaim, scheduled: "backups", sender: restore.Worker{Exists: true, Ready: true, Made: restore.Made{Source: true}},
+			reason: v1alpha1.TaskReasonNotSupported, words: "too old", steps: []string{"RebuildSource main-0", "CleanUp"},
+		},
+		"a damaged snapshot": {
+			request: onClaim, scheduled: "backups", sender: restore.Worker{Exists: true, Failures: restore.MaxFailures, Message: "wrong checksum"},
+			reason: v1alpha1.TaskReasonBackupUnusable, words: "on PVC backups has failed: wrong checksum", steps: []string{"RebuildSource main-0", "CleanUp"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := withStore(oneHistory(sound("main-0", 7, 100)), 150)
+			w.Request, w.ScheduledClaim, w.Live["main-0"] = c.request, c.scheduled, restore.Live{Answers: true, Serves: true}
+			w.Request.VerifyOnly, w.failing = new(true), map[step.Name]restore.Worker{restore.RebuildSource: c.sender}
+			kind := decision.KindRefuse
+			if c.reason == "" {
+				kind = decision.KindDone
+			}
+			steps, d := w.run(t)
+			want(t, steps, d, kind, cmp.Or(c.reason, v1alpha1.TaskReasonSucceeded), c.words, c.steps...)
+		})
 	}
 }

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
@@ -176,10 +178,12 @@ func (w *world) take(s step.Step) {
 		w.FromBackup, w.NewestAtRebuild = datasource.IsBackup(&w.View), cmp.Or(w.NewestAtRebuild, datasource.HighestKnownRevision(&w.View))
 		each(func(m *restore.Member) {
 			if m.Name == s.Member {
-				m.Maker = w.newSender(s, restore.Build, restore.Made{Source: true})
+				m.Maker = w.newSender(s, restore.Build, restore.Made{Source: true, Rehearsed: w.IsRehearsal()})
 			}
 		})
 		w.Left = true
+	case restore.RecordRehearsal:
+		w.Rehearsal = v1alpha1.RestoreRehearsal{Backup: "b", Revision: 150, Keys: new(int64(7)), Took: &metav1.Duration{Duration: time.Minute}}
 	case restore.RebuildTargets:
 		each(func(m *restore.Member) {
 			if !m.Maker.IsSender {

@@ -22,6 +22,9 @@ var createsWorkers = []step.Name{
 func handlingLosses(phase func(*restore.View) *decision.Decision) func(*restore.View) *decision.Decision {
 	return func(v *restore.View) *decision.Decision {
 		d := phase(v)
+		if d == nil {
+			return nil
+		}
 		creates := slices.Contains(createsWorkers, d.Step.Name)
 		if !creates && (d.Kind != decision.KindWait || d.Reason == v1alpha1.TaskReasonPaused) {
 			return d

@@ -17,6 +17,10 @@ import (
 // LayoutOf returns the directories in which a member will look for its data on the new volumes. It combines the members' settings with the
 // directories that the survey found.
 func LayoutOf(v *restore.View, member string) (restore.Layout, error) {
+	if m := v.FindMember(member); v.IsRehearsal() { // No member starts on that data, and the old volumes are not read.
+		template, _, _ := strings.Cut(m.Declared.Data, "/")
+		return restore.Layout{Data: cmp.Or(template, strings.TrimSuffix(m.Claims[0].Name, "-"+m.NameOfPod())) + "/rehearsal"}, nil
+	}
 	l, err := layoutWithFiles(v, member)
 	return restore.Layout{Data: l.Data, WAL: l.WAL, IDFile: l.IDFile}, err
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -51,7 +52,20 @@ type Pod struct {
 // BuildSource creates the data of the sender's member, and offers the database on the server. prepare is called with the data directory before
 // other pods can fetch the database.
 func (p *Pod) BuildSource(ctx context.Context, server *transfer.Server, prepare func(dir string) error) (made restore.Made, err error) {
-	made, dir, err := p.buildOnce(ctx, func(work string, report *restore.Made) error {
+	made, dir, err := p.buildFromSource(ctx)
+	if err != nil {
+		return made, p.markFinal(err)
+	}
+	_ = os.Remove(p.receivedFile())
+	if err := prepare(dir); err != nil || p.Job.Rehearse {
+		return made, err
+	}
+	made.Digest, err = server.Offer(ctx, databaseIn(dir))
+	return made, err
+}
+
+func (p *Pod) buildFromSource(ctx context.Context) (made restore.Made, dir string, err error) {
+	return p.buildOnce(ctx, func(work string, report *restore.Made) error {
 		if err := p.Programs.check(ctx, p.Job.Version); err != nil {
 			return err
 		}
@@ -62,7 +76,7 @@ func (p *Pod) BuildSource(ctx context.Context, server *transfer.Server, prepare 
 		if err := p.Programs.checkVersion(ctx, from.File); err != nil {
 			return err
 		}
-		report.Snapshot = from.Snapshot
+		report.Snapshot, report.File = from.Snapshot, from.Path
 		if p.Job.AddLog {
 			if report.Log, report.LogEnd, err = p.addLog(ctx, &from, work); err != nil {
 				return err
@@ -87,17 +101,34 @@ func (p *Pod) BuildSource(ctx context.Context, server *transfer.Server, prepare 
 		if report.Alarms, err = keptAlarms(from); err != nil {
 			return err
 		}
-		return Restore(ctx, from, target)
+		if err := Restore(ctx, from, target); err != nil || !p.Job.Rehearse {
+			return err
+		}
+		return p.rehearse(ctx, target, work, report)
 	})
+}
+
+// rehearse starts etcd on the new data, which must then have the keys of the source.
+func (p *Pod) rehearse(ctx context.Context, t Target, work string, report *restore.Made) error {
+	// A replay of the source has left its own files in the work directory.
+	file, err := rescue.TryStart(ctx, p.Programs.Etcd, databaseIn(t.Data), filepath.Join(work, "rehearsal"))
 	if err != nil {
-		return made, p.markFinal(err)
+		return fmt.Errorf("starting etcd on the restored data: %w", err)
 	}
-	_ = os.Remove(p.receivedFile())
-	if err := prepare(dir); err != nil {
-		return made, err
+	started, err := originalOf(file)
+	if err != nil {
+		return err
 	}
-	made.Digest, err = server.Offer(ctx, databaseIn(dir))
-	return made, err
+	keys, err := datadir.CountKeys(ctx, file)
+	if err != nil {
+		return err
+	}
+	if keys != report.Keys || started.Revision < report.From.Revision+restore.Bump {
+		return fmt.Errorf("%w: etcd has started with %d keys at revision %d, but the backup has %d keys at revision %d",
+			ErrFinal, keys, started.Revision-restore.Bump, report.Keys, report.From.Revision)
+	}
+	report.Rehearsed = true
+	return nil
 }
 
 // BuildTarget creates the data of a new member from the database at the sender's address, and returns the data directory.
@@ -146,6 +177,9 @@ func (p *Pod) buildOnce(ctx context.Context, build func(work string, report *res
 		return made, "", fmt.Errorf("%w: %w: %w. %s", ErrFinal, ErrNoRoom, err, requestMore)
 	} else if err != nil {
 		return made, "", err
+	}
+	if made.Rehearsed { // etcd has used up the data.
+		return made, to.Data, mark(to.Data, p.Job.Token, made)
 	}
 	s, err := datadir.Sanity(ctx, to) // every page of the source was checked before it was used
 	if err != nil {

@@ -46,8 +46,8 @@ type Database struct {
 	Unalarmed bool
 	// Bare is true if the database was given as a snapshot, but had no checksum.
 	Bare bool
-	// Snapshot has the name and the time of a snapshot on a PVC. It is empty for other sources.
-	Snapshot string
+	// Snapshot has the name and the time of a snapshot on a PVC, and Path has its path there. Both are empty for other sources.
+	Snapshot, Path string
 }
 
 // stagingDir is the subdirectory of the data directory in which the data is built, so that only complete data appears in the final place.

@@ -78,9 +78,15 @@ func (p *Pod) copySnapshot(ctx context.Context, to *Database) error {
 		return err
 	}
 	linked, _ := os.Readlink(kept)
-	name := filepath.Base(cmp.Or(linked, kept))
+	to.Path = p.pathOnClaim(filepath.Join(filepath.Dir(kept), cmp.Or(linked, filepath.Base(kept))))
+	name := filepath.Base(to.Path)
 	to.Unalarmed, to.Snapshot = snapshots.SavedByJob(name), snapshots.Describe(name, info.ModTime())
 	return copyFile(ctx, kept, to.File)
+}
+
+// pathOnClaim returns the path of a file relative to the root of the PVC.
+func (p *Pod) pathOnClaim(file string) string {
+	return strings.TrimPrefix(file, filepath.Join(p.Old, restore.ArchiveDir)+"/")
 }
 
 // findSnapshot returns the path of the snapshot on the PVC, and fails if the pod cannot read the snapshot.
@@ -120,13 +126,16 @@ func (p *Pod) Fetch(ctx context.Context, dir string) error {
 	if err != nil {
 		return err
 	}
-	file := filepath.Join(dir, filepath.Base(kept))
+	file := filepath.Join(dir, p.pathOnClaim(kept))
+	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+		return err
+	}
 	if err := copyFile(ctx, kept, file); err != nil {
 		return err
 	}
 	// Use a link, because the file's own name shows whether the Job saved the snapshot.
 	link := filepath.Join(dir, restore.FetchedFile)
-	return errors.Join(os.Chmod(file, 0o644), os.RemoveAll(link), os.Symlink(filepath.Base(file), link))
+	return errors.Join(os.Chmod(file, 0o644), os.RemoveAll(link), os.Symlink(p.pathOnClaim(kept), link))
 }
 
 // receive waits for the snapshot file. The file is sent only once, so receive fails in a container that restarted after the file had

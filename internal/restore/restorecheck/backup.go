@@ -63,3 +63,12 @@ func checkRequestedBackupIntact(v *restore.View) *decision.Decision {
 	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonBackupUnusable, "the backup can't be restored: %s. %s",
 		v.Backup.Message, statement.AdviseOnUnusableBackup(v))
 }
+
+// checkClaimIsScheduled enforces the declaration with which a user who lacks the verb anyClaim may name a PVC.
+func checkClaimIsScheduled(v *restore.View) *decision.Decision {
+	if !restore.IsTrue(v.Request.ScheduledClaim) || v.Request.ClaimName == v.ScheduledClaim {
+		return nil
+	}
+	return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonDenied, "the cluster's snapshot CronJob does not save to PVC %s. "+
+		"To read another PVC, you need the verb anyClaim, which the role etcdmember-restorer has", v.Request.ClaimName)
+}

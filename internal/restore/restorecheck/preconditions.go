@@ -95,3 +95,6 @@ var BeforeStarting = List{checkStartKeepsData}
 
 // WhileCheckingBackup applies in phase CheckingBackup, which also uses BeforeReadingBackup and AfterReadingBackup.
 var WhileCheckingBackup = List{checkSidecarTemplateExists, checkStoreExists}
+
+// WhileRehearsing applies in that phase until etcd has started on the new data.
+var WhileRehearsing = List{checkStatefulSetExists, checkMembersHaveClaims, checkClaimIsScheduled, checkWorkersCanStart}

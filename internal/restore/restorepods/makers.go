@@ -71,6 +71,9 @@ func (c *Client) prepareRebuild(ctx context.Context, cluster *model.Cluster, t *
 	if err := c.createCertificate(ctx, t); err != nil {
 		return nil, err
 	}
+	if source.Rehearse { // No other member gets the data.
+		return r, c.createClaimsOf(ctx, r, r.member(source.Member.Name), "")
+	}
 	if err := c.createClaims(ctx, r, source); err != nil {
 		return nil, err
 	}

@@ -12,6 +12,10 @@ import (
 // cluster's schedule counts.
 func (c *Client) addScheduled(ctx context.Context, r *objects, o *restore.Objects) (err error) {
 	status, cluster := r.t.Status.Restore, r.cluster.Key
+	if restore.IsTrue(r.t.Spec.Config.Restore.ScheduledClaim) {
+		o.ScheduledClaim, err = snapshotjob.New(c.api).ReadClaim(ctx, cluster)
+		return err
+	}
 	if status != nil && status.Made != nil {
 		return nil
 	}

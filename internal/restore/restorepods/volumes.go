@@ -40,15 +40,23 @@ func (c *Client) createClaims(ctx context.Context, r *objects, source restore.Jo
 		if !m.Pod.Lost {
 			node = cmp.Or(node, m.Pod.Node)
 		}
-		for _, own := range m.Claims {
-			claim := volumes.NewStandIn(&r.set.Set, r.origin(m.Name, own.Name), restoreMeta(r.t, volumes.RestoreStandIn(r.t, own.Name), roleVolume, m.Name))
-			if resources := r.actualResources(m.Name); resources != nil {
-				text, _ := json.Marshal(resources) // Quantities cannot fail.
-				claim.Annotations[annotationResources] = string(text)
-			}
-			if err := c.volumes.CreateStandIn(ctx, claim, node); err != nil {
-				return c.withTotalNeed(ctx, r, err)
-			}
+		if err := c.createClaimsOf(ctx, r, m, node); err != nil {
+			return c.withTotalNeed(ctx, r, err)
+		}
+	}
+	return nil
+}
+
+// createClaimsOf creates the temporary PVCs of one member. If node is empty, the scheduler chooses the node.
+func (c *Client) createClaimsOf(ctx context.Context, r *objects, m restore.Member, node string) error {
+	for _, own := range m.Claims {
+		claim := volumes.NewStandIn(&r.set.Set, r.origin(m.Name, own.Name), restoreMeta(r.t, volumes.RestoreStandIn(r.t, own.Name), roleVolume, m.Name))
+		if resources := r.actualResources(m.Name); resources != nil {
+			text, _ := json.Marshal(resources) // Quantities cannot fail.
+			claim.Annotations[annotationResources] = string(text)
+		}
+		if err := c.volumes.CreateStandIn(ctx, claim, node); err != nil {
+			return err
 		}
 	}
 	return nil

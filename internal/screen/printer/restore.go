@@ -6,6 +6,9 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
 
 	"k8s.io/utils/ptr"
 
@@ -81,6 +84,17 @@ func WriteBackup(w io.Writer, b *v1alpha1.RestoreBackup) error {
 		details = "has alarm " + strings.Join(*b.Alarms, " and ") + ", so a restored cluster may refuse writes; " + details
 	}
 	table.Rows = [][]string{{string(b.State), backupRevision(b), keys, size, takenAt(b), details}}
+	return table.Write(w)
+}
+
+// WriteRehearsal prints the backup that a task has restored as a test.
+func WriteRehearsal(w io.Writer, r v1alpha1.RestoreRehearsal) error {
+	taken, age := unknown, unknown
+	if r.TakenAt != nil {
+		taken, age = r.TakenAt.UTC().Format(time.DateTime), duration.HumanDuration(r.Age.Duration)
+	}
+	table := &Table{Header: []string{"BACKUP", "TAKEN", "AGE", "REVISION", "KEYS", "ALARMS", "RESTORED-IN"}}
+	table.Rows = [][]string{{r.Backup, taken, age, fmt.Sprint(r.Revision), fmt.Sprint(*r.Keys), cmp.Or(strings.Join(r.Alarms, ","), "<none>"), r.Took.Duration.String()}}
 	return table.Write(w)
 }
 

@@ -66,7 +66,7 @@ var activities = map[step.Name]string{
 	restore.CheckEmptyVolumes: "checking the old volumes", restore.PlaceVolumes: switching,
 	restore.StartMembers: "starting the members", restore.CompareWithSurvey: verifying, restore.CleanUp: cleaningUp,
 
-	restore.RecordSurvey: "", restore.RecordArchives: "", restore.RecordBackup: "", restore.RecordMembers: "",
+	restore.RecordSurvey: "", restore.RecordArchives: "", restore.RecordBackup: "", restore.RecordRehearsal: "", restore.RecordMembers: "",
 	restore.RecordTrial: "", restore.RecordVolumes: "", restore.RemoveWorkers: "", restore.ReadAsOwner: "",
 	restore.RemoveMakers: "", restore.ReleaseOldVolumes: "", restore.RequestReport: "", restore.PrepareSurvey: "",
 	restore.AskAboutEnds: "",

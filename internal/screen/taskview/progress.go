@@ -102,7 +102,7 @@ func title(t *v1alpha1.EtcdMemberTask) string {
 		return "Moving the leadership of " + cluster
 	case c.Archive != nil:
 		return "Archiving the data of " + cluster
-	case c.Restore != nil && ptr.Deref(c.Restore.VerifyOnly, false):
+	case task.OnlyVerifies(c):
 		return "Verifying the backup of " + cluster
 	case c.Restore != nil && !ptr.Deref(t.Spec.Finish, false):
 		return "Checking how " + cluster + " can be restored"
@@ -123,8 +123,7 @@ func describeVolumes(r *v1alpha1.RollVolumes) string {
 
 func hasMemberRows(t *v1alpha1.EtcdMemberTask) bool {
 	typ, _ := task.TypeOf(t.Spec.Config)
-	r := t.Spec.Config.Restore
-	return !typ.Has(task.NotByMember) && (r == nil || !ptr.Deref(r.VerifyOnly, false))
+	return !typ.Has(task.NotByMember) && !task.OnlyVerifies(t.Spec.Config)
 }
 
 // memberRows returns a row for each member, in the order of the work.

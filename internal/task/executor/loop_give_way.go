@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -30,14 +31,13 @@ func (p *pass) handleLockHolder(ctx context.Context, name string) (time.Duration
 	}
 	r := task.RepairOf(t)
 	isRepair := r.Type != "" && !task.AttendanceOf(t).IsAbandoned(p.now()) // An abandoned restore would repair nothing.
-	if !isRepair && !task.IsArchiveAction(t) {
-		return reject(refusal)
-	}
 	holder, err := p.store.Task(ctx, t.Namespace, name)
 	switch {
 	case err != nil || holder == nil || holder.Status.Phase.Finished():
 		return pollInterval, err
-	case !isRepair && holder.Spec.Config.Restore != nil && holder.Status.StartedAt == nil:
+	case task.OnlyVerifies(holder.Spec.Config) && !canFollow(t, holder):
+		return p.awaitEnd(ctx, holder, "use the cluster")
+	case task.IsArchiveAction(t) && holder.Spec.Config.Restore != nil && holder.Status.StartedAt == nil:
 		return pollInterval, nil // The restore is about to release the lock for this action.
 	case !isRepair:
 		return reject(refusal)
@@ -75,24 +75,36 @@ func (p *pass) handleLockHolder(ctx context.Context, name string) (time.Duration
 				return p.end(ctx, v1alpha1.TaskRejected, end.Reason, messageWithRule(end))
 			}
 		}
-		if err := p.makeGiveWay(ctx, holder); err != nil {
+	}
+	return p.awaitEnd(ctx, holder, "repair the cluster")
+}
+
+// canFollow reports whether the command that has created a task can follow the lock's holder instead. Nobody may be left to upload the holder's file.
+func canFollow(t, holder *v1alpha1.EtcdMemberTask) bool {
+	return holder.Spec.Config.Restore.Source != v1alpha1.RestoreFromFile && equality.Semantic.DeepEqual(t.Spec.Config, holder.Spec.Config)
+}
+
+// awaitEnd makes the holder of the lock give way, and waits for its cleanup. The purpose completes the holder's last message.
+func (p *pass) awaitEnd(ctx context.Context, holder *v1alpha1.EtcdMemberTask, purpose string) (time.Duration, error) {
+	if !hasGivenUp(holder) {
+		if err := p.makeGiveWay(ctx, holder, purpose); err != nil {
 			return 0, err // After a conflict, the next pass decides again.
 		}
 	}
-	return pollInterval, p.save(ctx, v1alpha1.TaskPending, "", v1alpha1.TaskReasonOtherTask, "task "+name+" cleans up and ends before this task starts")
+	return pollInterval, p.save(ctx, v1alpha1.TaskPending, "", v1alpha1.TaskReasonOtherTask, "task "+holder.Name+" cleans up and ends before this task starts")
 }
 
 // makeGiveWay records that the holder of the lock has given up. It fails with a conflict if the holder has just changed.
-func (p *pass) makeGiveWay(ctx context.Context, holder *v1alpha1.EtcdMemberTask) error {
+func (p *pass) makeGiveWay(ctx context.Context, holder *v1alpha1.EtcdMemberTask, purpose string) error {
 	st := &holder.Status
 	st.GaveUpAt = new(v1alpha1.NewMicroTime(p.now()))
-	st.Reason, st.Message = v1alpha1.TaskReasonGaveWay, "ended so that task "+p.t.Name+" can repair the cluster"
+	st.Reason, st.Message = v1alpha1.TaskReasonGaveWay, "ended so that task "+p.t.Name+" can "+purpose
 	meta.SetStatusCondition(&st.Conditions, metav1.Condition{
 		Type: v1alpha1.ConditionVerified, Status: metav1.ConditionFalse, Reason: st.Reason, Message: st.Message,
 		ObservedGeneration: holder.Generation, LastTransitionTime: metav1.NewTime(p.now()),
 	})
 	if _, err := p.store.SaveStatus(ctx, holder); err != nil {
-		return fmt.Errorf("ending EtcdMemberTask %s/%s, which waits for a repair: %w", holder.Namespace, holder.Name, err)
+		return fmt.Errorf("ending EtcdMemberTask %s/%s, which has to give way: %w", holder.Namespace, holder.Name, err)
 	}
 	return nil
 }
@@ -103,5 +115,5 @@ func gaveWayMessage(t *v1alpha1.EtcdMemberTask) string {
 	if c == nil || c.Reason != v1alpha1.TaskReasonGaveWay {
 		return ""
 	}
-	return c.Message + ". This task does not resume. Repeat the original command after the repair"
+	return c.Message + ". This task does not resume. Repeat the original command afterwards"
 }

@@ -107,3 +107,33 @@ func TestWaitingTaskGivesWay(t *testing.T) {
 		})
 	}
 }
+
+func TestVerificationGivesWay(t *testing.T) {
+	verifies := func(source v1alpha1.RestoreSource) v1alpha1.TaskConfig {
+		return v1alpha1.TaskConfig{Restore: &v1alpha1.Restore{Source: source, VerifyOnly: new(true)}}
+	}
+	for name, c := range map[string]struct {
+		first, second v1alpha1.TaskConfig
+		givesWay      bool
+	}{
+		"to a task that is no repair":   {verifies(v1alpha1.RestoreFromBackup), archives(), true},
+		"to a repeated upload":          {verifies(v1alpha1.RestoreFromFile), verifies(v1alpha1.RestoreFromFile), true},
+		"not to a task that can follow": {verifies(v1alpha1.RestoreFromBackup), verifies(v1alpha1.RestoreFromBackup), false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSim(t, 3, c.first)
+			second := s.task.DeepCopy()
+			second.Name, second.UID, second.Spec.Config = "second", "second-uid", c.second
+			s.task.Status.Phase = v1alpha1.TaskRunning
+			store, other := &besideStore{simStore{s}, second}, s.executor()
+			other.store = store
+			if _, err := other.Reconcile(t.Context(), "ns", second.Name); err != nil {
+				t.Fatal(err)
+			}
+			got := store.second.Status
+			if hasGivenUp(s.task) != c.givesWay || (got.Phase == v1alpha1.TaskPending) != c.givesWay {
+				t.Errorf("the second task is %s (%s), and the first has given up: %t", got.Phase, got.Message, hasGivenUp(s.task))
+			}
+		})
+	}
+}

@@ -90,7 +90,7 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 		query = e.restorer.queryQuickly
 	}
 	c, err := e.restorer.cluster(ctx, task.Key(t))
-	if err == nil {
+	if err == nil && !task.OnlyVerifies(t.Spec.Config) {
 		err = query(ctx, c)
 	}
 	if err != nil {
@@ -173,7 +173,7 @@ func (e *restoreEngine) unverifiable() string { return decide.ExplainUnverifiabl
 // because the full observation reports them.
 func (e *restoreEngine) decideWithoutQuery(ctx context.Context, t *v1alpha1.EtcdMemberTask) *decision.Decision {
 	stopped := t.Status.Restore != nil && t.Status.Restore.Replicas != nil && t.Status.Step != string(restore.StopMembers)
-	if t.Status.StartedAt == nil || stopped {
+	if t.Status.StartedAt == nil || stopped || task.OnlyVerifies(t.Spec.Config) {
 		return nil
 	}
 	if c, err := e.restorer.cluster(ctx, task.Key(t)); err != nil || e.read(ctx, c, t) != nil {
@@ -298,7 +298,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	})
 	if st.Restore != nil {
 		v.Data, v.Backup, v.FromBackup = st.Restore.Data, st.Restore.Backup, ptr.Deref(st.Restore.FromBackup, false)
-		v.Choices, v.Consent = st.Restore.Choices, st.Restore.Consent
+		v.Choices, v.Consent, v.Rehearsal = st.Restore.Choices, st.Restore.Consent, st.Restore.Rehearsal
 		v.OldCluster, v.HasArchives = st.Restore.OldCluster, restore.IsTrue(st.Restore.HasArchives)
 		v.Refused, v.ConfirmedRevision = st.Restore.Refusal, st.Restore.ConfirmedRevision
 		v.ConfirmedMember, v.NewestAtRebuild = st.Restore.Source, st.Restore.PublishedRevision

@@ -56,18 +56,19 @@ func (e *restoreEngine) actions() map[step.Name]func(context.Context, step.Step)
 			e.recordBackup()
 			return e.saveStep(ctx, s)
 		},
-		restore.RecordMembers:  e.recordMembers,
-		restore.CheckRebuild:   e.checkRebuild,
-		restore.StopMembers:    e.stopMembers,
-		restore.StartMembers:   e.startMembers,
-		restore.ForgetPod:      e.forgetPod,
-		restore.RebuildSource:  e.rebuildSource,
-		restore.RebuildTargets: e.rebuildTargets,
-		restore.ReadAsOwner:    e.readAsOwner,
-		restore.RecordVolumes:  e.recordVolumes,
-		restore.RemoveWorkers:  e.removeWorkers,
-		restore.CleanUp:        func(ctx ctx, _ chosen) error { return r.RemoveWorkers(ctx, c, t, true) },
-		restore.PlaceVolumes:   e.placeVolumes,
+		restore.RecordRehearsal: e.recordRehearsal,
+		restore.RecordMembers:   e.recordMembers,
+		restore.CheckRebuild:    e.checkRebuild,
+		restore.StopMembers:     e.stopMembers,
+		restore.StartMembers:    e.startMembers,
+		restore.ForgetPod:       e.forgetPod,
+		restore.RebuildSource:   e.rebuildSource,
+		restore.RebuildTargets:  e.rebuildTargets,
+		restore.ReadAsOwner:     e.readAsOwner,
+		restore.RecordVolumes:   e.recordVolumes,
+		restore.RemoveWorkers:   e.removeWorkers,
+		restore.CleanUp:         func(ctx ctx, _ chosen) error { return r.RemoveWorkers(ctx, c, t, true) },
+		restore.PlaceVolumes:    e.placeVolumes,
 	}
 }
 

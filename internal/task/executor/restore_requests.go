@@ -99,7 +99,10 @@ func (e *restoreEngine) freeQuota(ctx context.Context) error {
 }
 
 func (e *restoreEngine) rebuildSource(ctx context.Context, step step.Step) error {
-	r := e.t.Status.Restore
+	r := e.restoreStatus()
+	for i := 0; i < len(e.c.Members) && r.Version == ""; i++ { // A rehearsal has no survey.
+		e.recordVersion(e.c.Members[i].Version.Value)
+	}
 	if r.PublishedRevision == 0 && step.Name == restore.RebuildSource { // Every member's data must be built with the same revision.
 		r.PublishedRevision = datasource.HighestKnownRevision(&e.view)
 	}
@@ -160,7 +163,7 @@ func (e *restoreEngine) commonJob() (restore.Job, error) {
 	if members := len(e.view.Members); members != len(e.t.Spec.Members) {
 		job.Token += fmt.Sprint("-", members) // Change the token, so that no pod reuses data built for the previous members.
 	}
-	job.AllowLoss = ptr.Deref(e.view.Request.AllowDataLoss, false)
+	job.AllowLoss, job.Rehearse = ptr.Deref(e.view.Request.AllowDataLoss, false), e.view.IsRehearsal()
 	if !datasource.IsExternal(&e.view) {
 		source, ok := datasource.MemberData(&e.view), false
 		if source == nil {

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
@@ -52,8 +51,7 @@ func newQueue(limit int, cache client.Reader) executor.Queue {
 // isDisrupting reports whether a task currently uses a slot.
 func isDisrupting(t *v1alpha1.EtcdMemberTask) bool {
 	typ, _ := task.TypeOf(t.Spec.Config)
-	onlyReads := t.Spec.Config.Restore != nil && ptr.Deref(t.Spec.Config.Restore.VerifyOnly, false)
-	return typ.Has(task.Maintains|task.Repairs) && !onlyReads && t.Status.StartedAt != nil && !t.Status.Phase.Finished()
+	return typ.Has(task.Maintains|task.Repairs) && !task.OnlyVerifies(t.Spec.Config) && t.Status.StartedAt != nil && !t.Status.Phase.Finished()
 }
 
 func (q *queue) refresh(ctx context.Context) error {

@@ -95,9 +95,9 @@ func withDefaults(config v1alpha1.TaskConfig) v1alpha1.TaskConfig {
 		dropFalse(&c.Defragment.Disarm)
 	case c.Restore != nil:
 		r := c.Restore
-		r.ReadOlderArchives = nil
+		r.ReadOlderArchives, r.ScheduledClaim = nil, nil
 		slices.Sort(r.Fenced)
-		dropFalse(&r.CompareBackup, &r.VerifyOnly, &r.AllowDataLoss, &r.NewCluster)
+		dropFalse(&r.CompareBackup, &r.VerifyOnly, &r.Rehearse, &r.AllowDataLoss, &r.NewCluster)
 	}
 	return c
 }

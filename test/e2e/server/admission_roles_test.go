@@ -33,7 +33,20 @@ func restrictedCases(t *testing.T, s *apiServer) []admissionCase {
 	holding.SetAnnotations(map[string]string{v1alpha1.AnnotationHeldClaims: "data-protected-0"})
 	s.in(t, "etcd", taskResource, holding)
 	unprotect := patch(taskResource, "protected", `{"metadata":{"finalizers":null}}`)
+	s.bind(t, "etcd", "user:rehearser", "etcdmember-rehearser")
+	rehearser := s.as(t, "rehearser")
+	verify := func(source string, fields map[string]any) func(context.Context, dynamic.Interface) error {
+		fields["source"], fields["verifyOnly"] = source, true
+		return task("restore", fields)
+	}
 	return []admissionCase{
+		{"rehearser verifies a file", rehearser, verify("File", map[string]any{}), "", ""},
+		{"rehearser verifies the schedule's claim", rehearser, verify("Claim", map[string]any{"claimName": "a", "scheduledClaim": true}), "", ""},
+		{"rehearser verifies any claim", rehearser, verify("Claim", map[string]any{"claimName": "a"}), "requires the verb anyClaim", "etcdmember-tasks"},
+		{"rehearser verifies with an image", rehearser, verify("File", map[string]any{"image": "other"}), "requires the verb anyImage", "etcdmember-tasks"},
+		{"rehearser verifies another store", rehearser, verify("Backup", map[string]any{"backupOf": "other"}), "requires the verb restore", "etcdmember-tasks"},
+		{"rehearser restores", rehearser, task("restore", map[string]any{"source": "File", "verifyOnly": false}), "requires the verb restore", "etcdmember-tasks"},
+		{"rehearser aborts a roll", rehearser, patch(taskResource, "protected", `{"spec":{"desired":"Aborted"}}`), "the verb rollPods", "etcdmember-tasks"},
 		{"restorer removes the finalizer of a roll", onlyRestorer, unprotect, "requires the verb rollPods", "etcdmember-tasks"},
 		{"restorer releases the claims of a roll", onlyRestorer, patch(taskResource, "protected", `{"metadata":{"annotations":null}}`), "the verb rollPods", "etcdmember-tasks"},
 		{"restorer labels a roll", onlyRestorer, patch(taskResource, "protected", `{"metadata":{"labels":{"team":"a"}}}`), "", ""},

@@ -170,7 +170,8 @@ const (
 // +kubebuilder:validation:XValidation:rule="has(self.archiveName) == (self.source == 'Archive')",message="archiveName must be set if, and only if, source is Archive"
 // +kubebuilder:validation:XValidation:rule="!has(self.member) || self.source == 'Survivor'",message="member may be set only if source is Survivor"
 // +kubebuilder:validation:XValidation:rule="!has(self.compareBackup) || (self.source == 'Survivor' && !has(self.member))",message="compareBackup may be set only if source is Survivor, without a member"
-// +kubebuilder:validation:XValidation:rule="!has(self.verifyOnly) || self.source == 'Backup'",message="verifyOnly may be set only if source is Backup"
+// +kubebuilder:validation:XValidation:rule="!has(self.verifyOnly) || self.source in ['Backup', 'File', 'Claim']",message="verifyOnly may be set only if source is Backup, File or Claim"
+// +kubebuilder:validation:XValidation:rule="!(has(self.rehearse) || has(self.scheduledClaim)) || (has(self.verifyOnly) && self.verifyOnly)",message="rehearse and scheduledClaim may be set only if verifyOnly is true"
 // +kubebuilder:validation:XValidation:rule="has(self.claimName) == (self.source == 'Claim')",message="claimName must be set if, and only if, source is Claim"
 // +kubebuilder:validation:XValidation:rule="!has(self.path) || self.source == 'Claim'",message="path may be set only if source is Claim"
 // +kubebuilder:validation:XValidation:rule="!has(self.backupOf) || self.source == 'Backup'",message="backupOf may be set only if source is Backup"
@@ -192,9 +193,16 @@ type Restore struct {
 	// +kubebuilder:validation:MaxLength=253
 	BackupOf string `json:"backupOf,omitempty"`
 	// verifyOnly ends the task after the backup has been restored to a temporary volume and checked. The cluster is not changed, and can
-	// keep serving.
+	// keep serving. The task gives way to any other task. A file or a snapshot on a PVC is always rehearsed.
 	// +optional
 	VerifyOnly *bool `json:"verifyOnly,omitempty"`
+	// rehearse lets a task with verifyOnly also build a member's data from etcd-druid's backup, and start etcd on that data.
+	// +optional
+	Rehearse *bool `json:"rehearse,omitempty"`
+	// scheduledClaim declares that the cluster's snapshot CronJob saves to claimName, which the controller checks. A task with verifyOnly then
+	// does not require the verb anyClaim.
+	// +optional
+	ScheduledClaim *bool `json:"scheduledClaim,omitempty"`
 	// allowDataLoss permits a restore although a member or an archive has data that the source may lack.
 	// +optional
 	AllowDataLoss *bool `json:"allowDataLoss,omitempty"`

@@ -104,6 +104,9 @@ type TaskRestore struct {
 	// backup is the result of reading the latest backup from the store.
 	// +optional
 	Backup *RestoreBackup `json:"backup,omitempty"`
+	// rehearsal is the result of a successful rehearsal.
+	// +optional
+	Rehearsal RestoreRehearsal `json:"rehearsal,omitzero"`
 	// fromBackup is true if the task restores the backup instead of a member's data.
 	// +optional
 	FromBackup *bool `json:"fromBackup,omitempty"`
@@ -264,6 +267,39 @@ type RestoreBackup struct {
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:items:MaxLength=64
 	Alarms *[]string `json:"alarms,omitempty"` // The pointer keeps code compiling that compares this struct with ==.
+}
+
+// RestoreRehearsal is a backup from which a member's data was built, and on which etcd has started.
+type RestoreRehearsal struct {
+	// backup names the backup, in the form of the plugin's --from. The name of an uploaded file is what the client has stated.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=2048
+	Backup string `json:"backup,omitempty"`
+	// takenAt is the time up to which the backup contains all writes. The time of a snapshot comes from the name that the plugin has given to
+	// the file. The field is absent if the time is unknown.
+	// +optional
+	TakenAt *metav1.Time `json:"takenAt,omitempty"`
+	// age is the time from takenAt to the end of the rehearsal.
+	// +optional
+	Age *metav1.Duration `json:"age,omitempty"`
+	// revision is the last revision in the backup.
+	// +required
+	// +kubebuilder:validation:Minimum=1
+	Revision int64 `json:"revision,omitempty"`
+	// keys is the number of keys after etcd has started, excluding deleted keys.
+	// +required
+	// +kubebuilder:validation:Minimum=0
+	Keys *int64 `json:"keys,omitempty"`
+	// alarms lists the alarms that the restored data keeps, such as NOSPACE.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MaxLength=64
+	Alarms []string `json:"alarms,omitempty"`
+	// took is the time from the task's first step until etcd had started. That includes the new volume and the upload of a file.
+	// +required
+	Took *metav1.Duration `json:"took,omitempty"`
 }
 
 // RestoreDataState is the state of a member's data: Sound, Corrupt, Lost, InUse or Unknown.
