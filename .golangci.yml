@@ -91,7 +91,7 @@ linters:
         text: 'notimestamp: .*Snapshot\.Timestamp|nobools: .*EtcdMemberStatus\.PeerTLSEnabled'
       # A property of a mount, a permission and a request each have two values.
       - linters: [kubeapilinter]
-        text: 'nobools: .*(Volume\.ReadOnly|EtcdMemberTaskSpec\.(AllowDowntime|CompareFirst|Finish|Force)|RollVolumes\.(Renew|KeepTemplate)|TaskWorkload\.(KeepTemplate|Partial)|Defragment\.Disarm|Upgrade\.SameRepository|Replace\.(Fenced|AllowDataLoss)|RestoreChoice\.(Requested|Recommended|AllowDataLoss)|RestoreArchive\.(VolumeSnapshot|Final|Pending)|RestoreEnds\.Pending|RestoreData\.(Empty|Stopped|Removed|Learner|Alarmed|Served|V2Keys|Superseded|Inconsistent|WithoutLog)|Restore\.(CompareBackup|NewCluster|ReadOlderArchives|VerifyOnly|AllowDataLoss|FromBackup|ScaledToZero|HasArchives))'
+        text: 'nobools: .*(Volume\.ReadOnly|EtcdMemberTaskSpec\.(AllowDowntime|CompareFirst|Finish|Force)|RollVolumes\.(Renew|KeepTemplate)|TaskWorkload\.(KeepTemplate|Partial)|Defragment\.Disarm|Upgrade\.SameRepository|Replace\.(Fenced|AllowDataLoss)|RestoreChoice\.(Requested|Recommended|AllowDataLoss)|RestoreArchive\.(VolumeSnapshot|Final|Pending)|RestoreEnds\.Pending|RestoreData\.(Empty|Stopped|Removed|Learner|Alarmed|Served|V2Keys|Superseded|Inconsistent|WithoutLog)|Restore\.(CompareBackup|NewCluster|ReadOlderArchives|VerifyOnly|Rehearse|ScheduledClaim|AllowDataLoss|FromBackup|ScaledToZero|HasArchives))'
       # What the observer has concluded is marked, or it is not.
       - linters: [kubeapilinter]
         text: 'nobools: .*(\.Reconstructed|Observation\.StateUnconfirmed|Restoration\.Writes(MayBe)?Lost)'

@@ -2865,10 +2865,11 @@ spec:
                   rehearsal:
                     description: rehearsal is the result of a successful rehearsal.
                     properties:
-                      age:
-                        description: age is the time from takenAt to the end of the
-                          rehearsal.
-                        type: string
+                      ageSeconds:
+                        description: ageSeconds is the time from takenAt to the end
+                          of the rehearsal.
+                        format: int64
+                        type: integer
                       alarms:
                         description: alarms lists the alarms that the restored data
                           keeps, such as NOSPACE.
@@ -2885,6 +2886,12 @@ spec:
                         maxLength: 2048
                         minLength: 1
                         type: string
+                      durationSeconds:
+                        description: durationSeconds is the time from the task's first
+                          step until etcd had started. That includes the new volume
+                          and the upload of a file.
+                        format: int64
+                        type: integer
                       keys:
                         description: keys is the number of keys after etcd has started,
                           excluding deleted keys.
@@ -2903,16 +2910,11 @@ spec:
                         format: date-time
                         pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                         type: string
-                      took:
-                        description: took is the time from the task's first step until
-                          etcd had started. That includes the new volume and the upload
-                          of a file.
-                        type: string
                     required:
                     - backup
+                    - durationSeconds
                     - keys
                     - revision
-                    - took
                     type: object
                   replicas:
                     description: replicas is the number of replicas that the StatefulSet

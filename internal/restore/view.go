@@ -69,8 +69,8 @@ type View struct {
 	OldCluster *v1alpha1.RestoreOldCluster
 	// Backup is the result of reading the latest backup. It is nil if the backup was not read.
 	Backup *v1alpha1.RestoreBackup
-	// Rehearsal is the recorded result of a rehearsal. Its name of the backup is empty until then.
-	Rehearsal v1alpha1.RestoreRehearsal
+	// Rehearsal is the recorded result of a rehearsal. It is nil until then.
+	Rehearsal *v1alpha1.RestoreRehearsal
 	// FromBackup is true if the backup is recorded as the source.
 	FromBackup bool
 	// Tried is true if workers have tried the new volumes and the connection between the workers.

@@ -72,21 +72,22 @@ func (o *restoreOptions) VerifyBackup(ctx context.Context) error {
 }
 
 // Rehearse creates a task that restores a backup to a temporary volume, and prints the result. The location must not be a local directory.
-func (o *restoreOptions) Rehearse(ctx context.Context, from location.Location, s3 sharedflags.S3Flags) (r v1alpha1.RestoreRehearsal, _ error) {
+func (o *restoreOptions) Rehearse(ctx context.Context, from location.Location, s3 sharedflags.S3Flags) (*v1alpha1.RestoreRehearsal, error) {
 	defer o.removeDownload()
 	o.restore.from, o.restore.s3, o.TaskConfig.Restore.Rehearse = from.String(), s3, new(true)
 	if err := o.restore.readFrom(o.TaskConfig.Restore); err != nil {
-		return r, err
+		return nil, err
 	}
 	t, err := o.readBackup(ctx)
 	switch {
 	case err != nil:
-		return r, err
+		return nil, err
 	case t.Status.Phase != v1alpha1.TaskSucceeded:
-		return r, o.printFailure(t)
+		return nil, o.printFailure(t)
 	}
-	if r = t.Status.Restore.Rehearsal; r.Backup == "" {
-		return r, fmt.Errorf("task/%s has rehearsed nothing, because the controller is too old. Upgrade the controller", t.Name)
+	r := t.Status.Restore.Rehearsal
+	if r == nil {
+		return nil, fmt.Errorf("task/%s has rehearsed nothing, because the controller is too old. Upgrade the controller", t.Name)
 	}
 	return r, o.printResult(t, func() error { return printer.WriteRehearsal(o.Out, r) })
 }

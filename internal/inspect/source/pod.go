@@ -72,6 +72,7 @@ func (o *podObject) pod() model.Pod {
 			if c.Status == "False" && p.Reason == "" {
 				p.Reason, p.Message = c.Reason, c.Message
 			}
+		default:
 		}
 	}
 	for _, f := range o.Metadata.Finalizers.Value {

@@ -51,6 +51,7 @@ func (o *claimObject) claim() model.Claim {
 			c.NeedsPod, c.NeedsPodSince = true, l.LastTransitionTime.Time
 		case "ControllerResizeError", "NodeResizeError", "ModifyVolumeError":
 			c.ResizeFailed = cmp.Or(l.Message, string(l.Type))
+		default:
 		}
 	}
 	for _, f := range o.Metadata.Finalizers.Value {

@@ -197,7 +197,7 @@ func TestSuperseded(t *testing.T) {
 }
 
 func TestRehearsal(t *testing.T) {
-	const restored = "b was restored in 1m0s, and etcd has started with revision 150 and 7 keys"
+	const restored = "b was restored in 60s, and etcd has started with revision 150 and 7 keys"
 	build := []string{"RebuildSource main-0", "RecordRehearsal", "CleanUp"}
 	onClaim := v1alpha1.Restore{Source: v1alpha1.RestoreFromClaim, ClaimName: "backups", ScheduledClaim: new(true)}
 	for name, c := range map[string]struct {

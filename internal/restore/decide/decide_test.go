@@ -8,8 +8,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
@@ -183,7 +181,7 @@ func (w *world) take(s step.Step) {
 		})
 		w.Left = true
 	case restore.RecordRehearsal:
-		w.Rehearsal = v1alpha1.RestoreRehearsal{Backup: "b", Revision: 150, Keys: new(int64(7)), Took: &metav1.Duration{Duration: time.Minute}}
+		w.Rehearsal = &v1alpha1.RestoreRehearsal{Backup: "b", Revision: 150, Keys: new(int64(7)), DurationSeconds: new(int64(60))}
 	case restore.RebuildTargets:
 		each(func(m *restore.Member) {
 			if !m.Maker.IsSender {

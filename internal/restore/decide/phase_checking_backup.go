@@ -30,8 +30,9 @@ func decideCheckingBackup(v *restore.View) *decision.Decision {
 		return cleanUp()
 	}
 	result := &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded}
-	if r := v.Rehearsal; v.IsRehearsal() {
-		result.Message = fmt.Sprintf("%s was restored in %s, and etcd has started with revision %d and %s", r.Backup, r.Took.Duration, r.Revision, plural.Of(int(*r.Keys), "key"))
+	if r := v.Rehearsal; r != nil {
+		result.Message = fmt.Sprintf("%s was restored in %ds, and etcd has started with revision %d and %s",
+			r.Backup, *r.DurationSeconds, r.Revision, plural.Of(int(*r.Keys), "key"))
 	} else {
 		result.Message = "the backup can be restored: " + statement.DescribeBackup(v)
 	}
@@ -53,7 +54,7 @@ func verifyStore(v *restore.View) *decision.Decision {
 
 // rehearse lets the sender's Maker build its data as in a restore, and start etcd on that data. It returns nil when the result is recorded.
 func rehearse(v *restore.View) *decision.Decision {
-	if !v.IsRehearsal() || v.Rehearsal.Backup != "" {
+	if !v.IsRehearsal() || v.Rehearsal != nil {
 		return nil
 	}
 	if d := cmp.Or(restorecheck.WhileRehearsing.Check(v), requestReport(v)); d != nil {

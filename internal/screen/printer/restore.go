@@ -88,13 +88,14 @@ func WriteBackup(w io.Writer, b *v1alpha1.RestoreBackup) error {
 }
 
 // WriteRehearsal prints the backup that a task has restored as a test.
-func WriteRehearsal(w io.Writer, r v1alpha1.RestoreRehearsal) error {
+func WriteRehearsal(w io.Writer, r *v1alpha1.RestoreRehearsal) error {
 	taken, age := unknown, unknown
+	seconds := func(n *int64) string { return duration.HumanDuration(time.Duration(*n) * time.Second) }
 	if r.TakenAt != nil {
-		taken, age = r.TakenAt.UTC().Format(time.DateTime), duration.HumanDuration(r.Age.Duration)
+		taken, age = r.TakenAt.UTC().Format(time.DateTime), seconds(r.AgeSeconds)
 	}
 	table := &Table{Header: []string{"BACKUP", "TAKEN", "AGE", "REVISION", "KEYS", "ALARMS", "RESTORED-IN"}}
-	table.Rows = [][]string{{r.Backup, taken, age, fmt.Sprint(r.Revision), fmt.Sprint(*r.Keys), cmp.Or(strings.Join(r.Alarms, ","), "<none>"), r.Took.Duration.String()}}
+	table.Rows = [][]string{{r.Backup, taken, age, fmt.Sprint(r.Revision), fmt.Sprint(*r.Keys), cmp.Or(strings.Join(r.Alarms, ","), "<none>"), seconds(r.DurationSeconds)}}
 	return table.Write(w)
 }
 

@@ -6,8 +6,6 @@ import (
 	"path"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
@@ -17,11 +15,9 @@ import (
 
 // recordRehearsal records what the sender's Maker has restored, and how long that took.
 func (e *restoreEngine) recordRehearsal(ctx context.Context, s step.Step) error {
-	v, since := &e.view, func(t time.Time) *metav1.Duration {
-		return &metav1.Duration{Duration: e.now().Sub(t).Round(time.Second)}
-	}
+	v, since := &e.view, func(t time.Time) *int64 { return new(int64(e.now().Sub(t).Seconds())) }
 	made := datasource.Sender(v).Maker.Made
-	r := v1alpha1.RestoreRehearsal{Revision: made.From.Revision, Keys: &made.Keys, Alarms: v.ReportedData().Alarms, Took: since(e.t.Status.StartedAt.Time)}
+	r := &v1alpha1.RestoreRehearsal{Revision: made.From.Revision, Keys: &made.Keys, Alarms: v.ReportedData().Alarms, DurationSeconds: since(e.t.Status.StartedAt.Time)}
 	switch v.Request.Source {
 	case v1alpha1.RestoreFromBackup:
 		r.Backup, r.TakenAt = "backup", v.Backup.TakenAt
@@ -31,7 +27,7 @@ func (e *restoreEngine) recordRehearsal(ctx context.Context, s step.Step) error 
 		r.Backup, r.TakenAt = truncate(cmp.Or(v.SnapshotLocation, "file"), 2048), restore.OptionalTime(snapshots.TimeOf(v.SnapshotLocation))
 	}
 	if r.TakenAt != nil {
-		r.Age = since(r.TakenAt.Time)
+		r.AgeSeconds = since(r.TakenAt.Time)
 	}
 	e.restoreStatus().Rehearsal = r
 	return e.saveStep(ctx, s)

@@ -64,7 +64,7 @@ func TestRehearsal(t *testing.T) {
 		if err := json.Unmarshal([]byte(run.Stdout), task); err != nil || run.Code != 0 || strings.Contains(run.Stderr, "main-client-tls") {
 			t.Fatalf("exit code %d: %v", run.Code, err)
 		}
-		if r := task.Status.Restore.Rehearsal; !strings.HasPrefix(r.Backup, backup) || r.Revision != 31 || *r.Keys != 20 || r.Age == nil || r.Took.Duration <= 0 {
+		if r := task.Status.Restore.Rehearsal; !strings.HasPrefix(r.Backup, backup) || r.Revision != 31 || *r.Keys != 20 || r.AgeSeconds == nil || *r.DurationSeconds <= 0 {
 			t.Errorf("the result is %+v, with %d keys", r, *r.Keys)
 		}
 	}

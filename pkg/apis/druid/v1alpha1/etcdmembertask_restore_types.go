@@ -106,7 +106,7 @@ type TaskRestore struct {
 	Backup *RestoreBackup `json:"backup,omitempty"`
 	// rehearsal is the result of a successful rehearsal.
 	// +optional
-	Rehearsal RestoreRehearsal `json:"rehearsal,omitzero"`
+	Rehearsal *RestoreRehearsal `json:"rehearsal,omitempty"`
 	// fromBackup is true if the task restores the backup instead of a member's data.
 	// +optional
 	FromBackup *bool `json:"fromBackup,omitempty"`
@@ -280,9 +280,9 @@ type RestoreRehearsal struct {
 	// the file. The field is absent if the time is unknown.
 	// +optional
 	TakenAt *metav1.Time `json:"takenAt,omitempty"`
-	// age is the time from takenAt to the end of the rehearsal.
+	// ageSeconds is the time from takenAt to the end of the rehearsal.
 	// +optional
-	Age *metav1.Duration `json:"age,omitempty"`
+	AgeSeconds *int64 `json:"ageSeconds,omitempty"`
 	// revision is the last revision in the backup.
 	// +required
 	// +kubebuilder:validation:Minimum=1
@@ -297,9 +297,9 @@ type RestoreRehearsal struct {
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:items:MaxLength=64
 	Alarms []string `json:"alarms,omitempty"`
-	// took is the time from the task's first step until etcd had started. That includes the new volume and the upload of a file.
+	// durationSeconds is the time from the task's first step until etcd had started. That includes the new volume and the upload of a file.
 	// +required
-	Took *metav1.Duration `json:"took,omitempty"`
+	DurationSeconds *int64 `json:"durationSeconds,omitempty"`
 }
 
 // RestoreDataState is the state of a member's data: Sound, Corrupt, Lost, InUse or Unknown.

@@ -1408,9 +1408,9 @@ func (in *RestoreRehearsal) DeepCopyInto(out *RestoreRehearsal) {
 		in, out := &in.TakenAt, &out.TakenAt
 		*out = (*in).DeepCopy()
 	}
-	if in.Age != nil {
-		in, out := &in.Age, &out.Age
-		*out = new(v1.Duration)
+	if in.AgeSeconds != nil {
+		in, out := &in.AgeSeconds, &out.AgeSeconds
+		*out = new(int64)
 		**out = **in
 	}
 	if in.Keys != nil {
@@ -1423,9 +1423,9 @@ func (in *RestoreRehearsal) DeepCopyInto(out *RestoreRehearsal) {
 		*out = make([]string, len(*in))
 		copy(*out, *in)
 	}
-	if in.Took != nil {
-		in, out := &in.Took, &out.Took
-		*out = new(v1.Duration)
+	if in.DurationSeconds != nil {
+		in, out := &in.DurationSeconds, &out.DurationSeconds
+		*out = new(int64)
 		**out = **in
 	}
 }
@@ -2207,7 +2207,11 @@ func (in *TaskRestore) DeepCopyInto(out *TaskRestore) {
 		*out = new(RestoreBackup)
 		(*in).DeepCopyInto(*out)
 	}
-	in.Rehearsal.DeepCopyInto(&out.Rehearsal)
+	if in.Rehearsal != nil {
+		in, out := &in.Rehearsal, &out.Rehearsal
+		*out = new(RestoreRehearsal)
+		(*in).DeepCopyInto(*out)
+	}
 	if in.FromBackup != nil {
 		in, out := &in.FromBackup, &out.FromBackup
 		*out = new(bool)
