@@ -98,3 +98,17 @@ mutants:
   new: ':'
   tests:
   - {package: ./internal/restore/decide, run: '^TestMakersStartDuringSurvey$'}
+- rule: 13
+  description: a rehearsal reads any PVC without the verb anyClaim
+  file: internal/restore/restorecheck/backup.go
+  old: 'v.Request.ClaimName == v.ScheduledClaim'
+  new: 'true'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestRehearsal$'}
+- rule: 12
+  description: a rehearsal succeeds although etcd was not started
+  file: internal/restore/decide/phase_checking_backup.go
+  old: 'case !w.Made.Rehearsed:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestRehearsal$'}

@@ -321,6 +321,9 @@ func (r *rollingCluster) restoreBackup(t *testing.T, p *druidPods) {
 	if run := r.plugin(t, "backup", "verify", "main"); run.Code != 0 || !strings.Contains(run.Stdout, "every snapshot and page is valid") {
 		t.Errorf("without a gap: %+v", run)
 	}
+	if e2e.Soaking() {
+		r.plugin(t, "backup", "verify", "main", "--rehearse").Contains(t, 0, "RESTORED-IN", "backup ")
+	}
 
 	var faults []*lab.Fault
 	for _, pod := range p.Pods() {
