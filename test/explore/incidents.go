@@ -162,7 +162,8 @@ func (o *operator) adopt() {
 // endAlarmByHand takes the printed steps for etcdctl on the members that serve.
 func (o *operator) endAlarmByHand() {
 	steps, serving := strings.Join(strings.Fields(o.page), " "), o.learnTruth().serving
-	if len(serving) == 0 {
+	// A compaction can crash the damaged member that the steps except.
+	if serving = slices.DeleteFunc(serving, func(i int) bool { return strings.Contains(steps, "except "+podName(i)) }); len(serving) == 0 {
 		o.t.Fatal("the steps for etcdctl cannot work, because no member serves")
 	}
 	if strings.Contains(steps, "Stop the clients until") {
@@ -180,7 +181,7 @@ func (o *operator) endAlarmByHand() {
 			}
 			return err
 		})
-		for _, i := range slices.DeleteFunc(serving, func(i int) bool { return strings.Contains(steps, "except "+podName(i)) }) {
+		for _, i := range serving {
 			o.await("the member is defragmented", func(ctx context.Context) error {
 				_, err := pb.NewMaintenanceClient(o.members[i].ActiveConnection()).Defragment(ctx, &pb.DefragmentRequest{})
 				return err
