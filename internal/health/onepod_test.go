@@ -69,7 +69,6 @@ func TestAdviceForOneMember(t *testing.T) {
 			p.Other = model.Container{Name: "backup-restore", State: "Waiting", Last: model.Termination{Message: disk, Time: now}}
 		})), []string{"grow the volumes: "}},
 		"a full volume that can't grow":    {druid(3, crashes(1, "Error", disk), claim(1, local)), []string{"free space on the disk of node n1, or grow that disk. Only if the StorageClass of this local volume provides larger volumes"}},
-		"the same without a quorum":        {druid(3, crashes(0, "Error", disk), crashes(1, "Error", disk), claim(1, local), pod(2, unready(time.Hour))), []string{"Kubernetes can't grow local volume"}},
 		"a full volume that a driver made": {druid(3, crashes(1, "Error", disk), claim(1, local), claim(1, func(c *model.Claim) { c.Handle = "lvm-1" })), []string{"grow the volumes: "}},
 		"a full disk under an emptyDir":    {druid(3, plain(""), crashes(1, "Error", disk), pod(1, func(p *model.Pod) { p.EmptyDir = true })), []string{"free space on node node1. Do not delete any pod"}},
 		"a full disk under a static pod":   {druid(3, plain(""), crashes(1, "Error", disk), func(c *model.Cluster) { c.Unmanaged = model.StaticPods }), []string{"free space on the disk of node node1"}},

@@ -3,6 +3,7 @@ package roll_test
 import (
 	"testing"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -46,6 +47,31 @@ func TestExpansionWaitsForRestartedMember(t *testing.T) {
 	} {
 		if d := engine.Decide(shapeExpanded(t, member)); d.Reason != want {
 			t.Errorf("%s: got %s (%s), want %s", member, d.Reason, d.Message, want)
+		}
+	}
+}
+
+// A member that has lost its data can be replaced only beside a quorum, which a full volume may prevent.
+func TestExpansionPrecedesReplacementWithoutQuorum(t *testing.T) {
+	for name, c := range map[string]struct {
+		members string
+		lost    []int
+		want    decision.Kind
+	}{
+		"another member is down":   {"member main-1 down\nmember main-2 down", []int{2}, decision.KindAct},
+		"the others have a quorum": {"member main-2 down", []int{2}, decision.KindRefuse},
+		"too few have their data":  {"member main-1 down\nmember main-2 down", []int{1, 2}, decision.KindRefuse},
+	} {
+		v, err := shape("task rollVolumes expand\n" + c.members)
+		if err != nil {
+			t.Fatal(err)
+		}
+		v.Workload.Keeper = ""
+		for _, i := range c.lost {
+			v.Members[i].LostData = true
+		}
+		if d := engine.Decide(v); d.Kind != c.want {
+			t.Errorf("if %s, got %s (%s), want %s", name, d.Kind, d.Message, c.want)
 		}
 	}
 }

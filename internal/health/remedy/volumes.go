@@ -65,8 +65,6 @@ func (vl *Volumes) GrowVolume(m model.Member) advice.Steps {
 	grow := vl.tasks.startTask(nil, "roll-volumes", flags)
 	// A volume that is tied to a node and has no CSI handle is a directory or disk of that node, which no driver can expand.
 	localVolume := c.Node != "" && c.Handle == ""
-	// Such a volume is copied instead, which needs a quorum unless there is only one member.
-	canCopy := vl.Cluster.Unmanaged == "" && !vl.Cluster.NoSet && (vl.Size() == 1 || vl.CanServe())
 	switch {
 	case m.Address != "":
 		return advice.Do("free space on the member's disk at " + m.Address)
@@ -74,7 +72,7 @@ func (vl *Volumes) GrowVolume(m model.Member) advice.Steps {
 		return advice.Do("free space on " + where + ". Do not delete any pod. The data is on an emptyDir, and would be lost with the pod")
 	case vl.IsOnHosts(), m.Unclaimed:
 		return advice.Do("free space on the disk of " + where + ", which has the member's data, or move the data directory to a larger disk")
-	case localVolume && canCopy && c.Requested > 0:
+	case localVolume && vl.Cluster.Unmanaged == "" && !vl.Cluster.NoSet && c.Requested > 0:
 		return advice.Lead("free space on the disk of node "+c.Node+", or grow that disk. Only if the StorageClass of this local volume provides larger "+
 			"volumes, you can roll the volumes instead", grow)
 	case localVolume:

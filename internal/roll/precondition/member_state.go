@@ -41,8 +41,9 @@ func awaitHealthy(m *view.Member) *decision.Decision {
 
 // checkDataIsNotLost refuses a new task that would wait forever for a member that has lost its data.
 func checkDataIsNotLost(s *state.State, m *view.Member) *decision.Decision {
-	// A task that replaces data is itself the repair. For any other new task, AddAdvice turns the wait below into a refusal.
-	if s.Task.Begun || s.HasEffect(state.ReplacesData) || !repair.WillStayWithoutData(s, m) || !s.NeedsChange(m) {
+	// For a new task that is no repair itself, AddAdvice turns the wait below into a refusal.
+	isRepair := s.HasEffect(state.ReplacesData) || repair.MayRegainQuorum(s)
+	if s.Task.Begun || isRepair || !repair.WillStayWithoutData(s, m) || !s.NeedsChange(m) {
 		return nil
 	}
 	return repair.AddAdvice(s, decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMemberUnhealthy, "%s %s", m.Name, s.ExplainUnhealthy(m)))

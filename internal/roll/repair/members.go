@@ -27,7 +27,7 @@ const (
 
 // adviseOnMembers returns the repair for members that will not become healthy without a person. The text is empty if there is no such member.
 func adviseOnMembers(s *state.State) (safety.Repair, string) {
-	hasQuorum := s.Membership.Known && s.CountHealthyVoters() >= s.Membership.Quorum()
+	hasQuorum := isQuorumHealthy(s)
 	if !hasQuorum && IsQuorumDataLost(s) {
 		return safety.Repair{Type: safety.RepairByRestore}, AdviseRestore(s)
 	}
@@ -118,6 +118,16 @@ func isBroken(s *state.State, m *view.Member) bool {
 // WillStayWithoutData reports whether a member has lost its data, and nothing adds the member to the cluster again.
 func WillStayWithoutData(s *state.State, m *view.Member) bool {
 	return m.LostData && s.Workload.Keeper == ""
+}
+
+// MayRegainQuorum reports whether the task expands the volumes of a cluster that lacks a quorum, but has the data for one. More space may bring
+// members back, and any other repair needs those members.
+func MayRegainQuorum(s *state.State) bool {
+	return s.HasEffect(state.ExpandsVolumes) && !s.Hibernated && !isQuorumHealthy(s) && !IsQuorumDataLost(s)
+}
+
+func isQuorumHealthy(s *state.State) bool {
+	return s.Membership.Known && s.CountHealthyVoters() >= s.Membership.Quorum()
 }
 
 // IsQuorumDataLost reports whether too few members still have their data for a quorum.
