@@ -10,6 +10,7 @@ import (
 	"os"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -97,13 +98,13 @@ func (r *run) createDrill() {
 	r.createService("drill")
 }
 
-// TestReleasedRestore: the last release has stopped the members and begun their new data. This one finishes the restore, with the release's roles.
+// TestReleasedRestore: the last release has begun to stop the members. This one finishes the restore, with the release's roles.
 func TestReleasedRestore(t *testing.T) {
 	tier.In(t, tier.SoakScenarios)
-	r := beginReleasedRestore(t, Cluster{Members: 3}, "the source's pod exists", func(r *run, ctx context.Context) error {
-		pods, err := r.core.Pods(r.ns).List(ctx, metav1.ListOptions{LabelSelector: "etcdmember.github.io/restore-role=source"})
-		if err == nil && len(pods.Items) == 0 {
-			return errors.New("it does not")
+	r := beginReleasedRestore(t, Cluster{Members: 3}, "the task stops the members", func(r *run, ctx context.Context) error {
+		steps, err := r.lab.TryKubectl(ctx, "get", "etcdmembertasks", "-n", r.ns, "-o", "jsonpath={..steps[*].name}")
+		if err == nil && !strings.Contains(steps, "StopMembers") {
+			return errors.New("its steps are " + steps)
 		}
 		if err == nil {
 			r.succeed("rollout", "pause", setRef, "--wait", "--timeout=2m")
