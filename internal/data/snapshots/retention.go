@@ -7,15 +7,14 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapfile"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshotreport"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 )
 
@@ -42,38 +41,27 @@ type store interface {
 	tidy(ctx context.Context, cluster string) error
 }
 
-// timeFormat makes names sort by age.
-const timeFormat = "20060102T150405Z"
-
-// saved matches the names of complete snapshots. Other files are left alone.
-var saved = regexp.MustCompile(`^(.+)-(\d{8}T\d{6}Z)-r(\d+)\.db$`)
-
 func fileName(cluster string, at time.Time, revision int64) string {
-	return fmt.Sprintf("%s-%s-r%d.db", cluster, at.UTC().Format(timeFormat), revision)
+	return snapshotreport.Name{Cluster: cluster, Time: at, Revision: revision}.String()
 }
 
 // parseFileName describes a snapshot by its file name.
 func parseFileName(name string, size int64) Snapshot {
-	s := Snapshot{Name: name, Size: size}
-	if m := saved.FindStringSubmatch(name); m != nil {
-		s.Cluster = m[1]
-		s.Time, _ = time.Parse(timeFormat, m[2])
-		s.Revision, _ = strconv.ParseInt(m[3], 10, 64) // one that is out of range counts as the highest
-	}
-	return s
+	n, _ := snapshotreport.ParseName(name)
+	return Snapshot{Name: name, Size: size, Cluster: n.Cluster, Time: n.Time, Revision: n.Revision}
 }
 
 // SavedByJob says whether a file has the name that a Job gives to a snapshot.
-func SavedByJob(file string) bool { return saved.MatchString(filepath.Base(file)) }
-
-// TimeOf returns the time in the name that a Job has given to a snapshot. It returns the zero time for any other name.
-func TimeOf(location string) time.Time { return parseFileName(filepath.Base(location), 0).Time }
+func SavedByJob(file string) bool {
+	_, ok := snapshotreport.ParseName(filepath.Base(file))
+	return ok
+}
 
 // Describe returns the location of a snapshot and its time. The time is taken from the name that a Job has given, or else is when the file
 // was modified. A zero time is left out.
 func Describe(location string, modified time.Time) string {
 	const layout = time.DateTime + " UTC"
-	switch at := TimeOf(location); {
+	switch at := parseFileName(filepath.Base(location), 0).Time; {
 	case !at.IsZero():
 		return location + ", saved " + at.UTC().Format(layout)
 	case !modified.IsZero():

@@ -212,6 +212,7 @@ func TestEveryTaskEnds(t *testing.T) {
 	unwalked := []step.Name{
 		step.LeaveHeld, step.NoteRevision, step.AwaitFinish, step.GiveUp, restore.RecordSurvey, restore.RecordBackup, restore.RecordMembers, restore.RecordTrial,
 		restore.ReadAsOwner, restore.ForgetPod, restore.SurveyArchives, restore.RemoveLostWorker, restore.ReleaseOldVolumes, restore.AskAboutEnds,
+		restore.RecordRehearsal,
 	}
 	for _, step := range slices.Concat(step.Names(), slices.Collect(maps.Keys((&restoreEngine{pass: &pass{Executor: &Executor{}}}).actions()))) {
 		if !walked[step] && !step.Records() && !slices.Contains(unwalked, step) {

@@ -6,7 +6,7 @@ import (
 	"path"
 	"time"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshotreport"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
@@ -22,9 +22,12 @@ func (e *restoreEngine) recordRehearsal(ctx context.Context, s step.Step) error 
 	case v1alpha1.RestoreFromBackup:
 		r.Backup, r.TakenAt = "backup", v.Backup.TakenAt
 	case v1alpha1.RestoreFromClaim:
-		r.Backup, r.TakenAt = path.Join("pvc", v.Request.ClaimName, made.File), restore.OptionalTime(snapshots.TimeOf(made.File))
+		r.Backup = path.Join("pvc", v.Request.ClaimName, made.File)
 	default:
-		r.Backup, r.TakenAt = truncate(cmp.Or(v.SnapshotLocation, "file"), 2048), restore.OptionalTime(snapshots.TimeOf(v.SnapshotLocation))
+		r.Backup = truncate(cmp.Or(v.SnapshotLocation, "file"), 2048)
+	}
+	if name, ok := snapshotreport.ParseName(path.Base(r.Backup)); ok {
+		r.TakenAt = restore.OptionalTime(name.Time)
 	}
 	if r.TakenAt != nil {
 		r.AgeSeconds = since(r.TakenAt.Time)
