@@ -204,7 +204,12 @@ var ruleCases = map[string]ruleCase{
 		accepted: []string{"{}", "{spec: {config: {restore: {compareBackup: null, member: main-0}}}}"},
 		refused:  []string{"{spec: {config: {restore: {source: Backup}}}}", "{spec: {config: {restore: {member: main-0}}}}"},
 	},
-	"EtcdMemberTask spec.config.restore: verifyOnly may be set only if source is Backup": {
+	"EtcdMemberTask spec.config.restore: rehearse and scheduledClaim may be set only if verifyOnly is true": {
+		example:  "etcdmembertask-restore-rehearsal",
+		accepted: []string{"{}", "{spec: {config: {restore: {verifyOnly: null, rehearse: null, scheduledClaim: null}}}}"},
+		refused:  []string{"{spec: {config: {restore: {verifyOnly: false, rehearse: null}}}}", "{spec: {config: {restore: {verifyOnly: null, scheduledClaim: null}}}}"},
+	},
+	"EtcdMemberTask spec.config.restore: verifyOnly may be set only if source is Backup, File or Claim": {
 		example:  "etcdmembertask-restore-backup",
 		accepted: []string{"{}", "{spec: {config: {restore: {source: Survivor, verifyOnly: null}}}}"},
 		refused:  []string{"{spec: {config: {restore: {source: Survivor}}}}"},
