@@ -121,7 +121,7 @@ func ListLinks(a model.Archive, kept map[string]model.Archive, h Heir) []string 
 	return links
 }
 
-// follow follows the records that the user accepts. The results are those of followSuccessors.
+// follow follows the records that the user accepts. followSuccessors describes the results.
 func (h Heir) follow(a model.Archive, kept map[string]model.Archive) (want dataVersion, links []string, found bool) {
 	if want, links, found = followSuccessors(a, kept, h.Volumes); found || !h.AcceptsDescent {
 		return want, links, found

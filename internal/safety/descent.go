@@ -101,7 +101,7 @@ func findDescendants(a model.Archive, own []model.Archive) *v1alpha1.RestoreDesc
 }
 
 // followDescent searches the records for a way from an archive to the cluster's data on which no write was given up
-// (RulePruneOnlyReplaced). The results are those of followSuccessors.
+// (RulePruneOnlyReplaced). followSuccessors describes the results.
 //
 // A restore also marks the archives whose loss the user has accepted, so the cluster IDs in ContinuedBy prove nothing
 // here. The way passes a restore only through the archive of that restore's source.

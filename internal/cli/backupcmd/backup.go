@@ -57,7 +57,7 @@ credentials. The temporary volume has the settings of a member's volume, and is 
 and the volume for an EtcdMemberTask of type restore, so you need the role etcdmember-rehearser.
 
 With --rehearse, such a task restores any kind of backup. A pod builds one member's data on a temporary volume as 'restore' does,
-and starts the cluster's etcd on that data, where no client can reach it. The result names the backup, with its age, revision and
+and starts the cluster's etcd on that data. No client can reach that etcd. The result names the backup, with its age, revision and
 keys, and the time that the restore took. With -o json, these are in status.restore.rehearsal. This machine uploads a file, or a
 snapshot from a bucket, so you also need the role etcdmember-live for those. The task gives way to any other task.
 

@@ -62,9 +62,9 @@ const (
 // Run returns the path of the resulting database in the work directory. The database has the cluster's original membership, and is not
 // synced to disk.
 func (r *Replay) Run(ctx context.Context) (string, error) {
-	file := filepath.Join(r.Work, "member", "snap", "db")
-	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
-		return "", fmt.Errorf("making a directory for the copy: %w", err)
+	file, err := r.prepareWork()
+	if err != nil {
+		return "", err
 	}
 	if r.Last <= r.After {
 		return file, r.copyDatabase(ctx, file)
@@ -74,11 +74,21 @@ func (r *Replay) Run(ctx context.Context) (string, error) {
 
 // TryStart shows that etcd can start with a database. The database is moved to the work directory, and the result is its new path.
 func TryStart(ctx context.Context, etcd, database, work string) (string, error) {
-	r, file := &Replay{Database: database, Move: true, Log: &raftlog.Log{}, Etcd: etcd, Work: work}, filepath.Join(work, "member", "snap", "db")
-	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
-		return "", fmt.Errorf("making a directory for the database: %w", err)
+	r := &Replay{Database: database, Move: true, Log: &raftlog.Log{}, Etcd: etcd, Work: work}
+	file, err := r.prepareWork()
+	if err != nil {
+		return "", err
 	}
 	return file, r.apply(ctx, file)
+}
+
+// prepareWork creates the directory of the copy, and returns the path of the copy.
+func (r *Replay) prepareWork() (string, error) {
+	file := filepath.Join(r.Work, "member", "snap", "db")
+	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+		return "", fmt.Errorf("making a directory for the copy: %w", err)
+	}
+	return file, nil
 }
 
 // apply runs etcd on a copy of the database in file.

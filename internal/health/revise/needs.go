@@ -42,7 +42,7 @@ func (rv *reviser) withholdRepairs() {
 	}
 }
 
-// noteStart records that a step starts pods, so that the caller can try such a pod and judge again (safety rule 23). A task finds its own nodes,
+// noteStart records that a step starts pods, so that the caller can try such a pod and evaluate again (safety rule 23). A task finds its own nodes,
 // and the present template does not show where the pods of another template will run.
 func (rv *reviser) noteStart(f *finding.Finding, step advice.Step, needs advice.Need) {
 	isOnPage, changesPods := step.Needs&advice.PodsStart != 0, step.Effect&advice.ChangesPods != 0

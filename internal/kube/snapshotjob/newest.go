@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -70,11 +71,8 @@ func (c *Client) ReadClaim(ctx context.Context, cluster model.Key) (string, erro
 	if job == nil {
 		return "", err
 	}
-	below, isClaim := strings.CutPrefix(locationOf(&job.Spec.JobTemplate.Spec.Template.Spec, cluster.Name), "pvc/")
-	if claim, _, _ := strings.Cut(below, "/"); isClaim {
-		return claim, nil
-	}
-	return "", nil
+	to, _ := location.Parse(locationOf(&job.Spec.JobTemplate.Spec.Template.Spec, cluster.Name), location.Claim) // A bucket gives the zero value.
+	return to.Name, nil
 }
 
 // findSuccess returns how the container that saves a snapshot has ended. It returns nil for other pods, and unless the container has succeeded.

@@ -52,7 +52,7 @@ func verifyStore(v *restore.View) *decision.Decision {
 		"the backup can be restored up to revision %d, but %s. %s", v.Backup.Revision, v.Backup.Message, statement.AdviseOnUnusableBackup(v))
 }
 
-// rehearse lets the sender's Maker build its data as in a restore, and start etcd on that data. It returns nil when the result is recorded.
+// rehearse lets the sender's Maker build the data as in a restore, and start etcd on that data. The decision is nil once the result is recorded.
 func rehearse(v *restore.View) *decision.Decision {
 	if !v.IsRehearsal() || v.Rehearsal != nil {
 		return nil

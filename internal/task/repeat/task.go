@@ -17,8 +17,7 @@ import (
 // MayFollow reports whether a stored task works towards its result without the command that has created the task.
 func MayFollow(t *v1alpha1.EtcdMemberTask) bool {
 	isEnding := t.Spec.Desired == v1alpha1.DesiredAborted || t.DeletionTimestamp != nil || t.Status.GaveUpAt != nil
-	r := t.Spec.Config.Restore
-	isUnconfirmed := r != nil && !isTrue(r.VerifyOnly) && !isTrue(t.Spec.Finish)
+	isUnconfirmed := t.Spec.Config.Restore != nil && !task.OnlyVerifies(t.Spec.Config) && !isTrue(t.Spec.Finish)
 	return !isEnding && !isUnconfirmed && t.Status.Phase != v1alpha1.TaskRejected
 }
 
