@@ -3,6 +3,7 @@
 # task, and requires the same verb. The verb on etcdmembertasks is the name of the field in spec.config: rollPods, rollVolumes, archive,
 # restore, defragment, moveLeader, snapshot, upgrade or replace. Clients other than the controller also need the verb to remove the task's
 # finalizer, or one of this project's annotations or labels. Such a removal ends the task's holds without any cleanup.
+# A restore with allowDowntime can stop a cluster that serves. To create or confirm one, a user must also be able to stop that cluster by hand.
 # For a restore with verifyOnly and without backupOf, the verb rehearse is enough.
 #
 # An image has access to the members' data and keys, and a PVC can belong to anyone. Therefore, choosing an image requires the verb
@@ -67,6 +68,18 @@ spec:
       ' an EtcdMemberTask of type ' + variables.types.join(', ') + ' requires the verb ' + variables.types.join(', ') +
       ' on etcdmembertasks.druid.gardener.cloud' + (variables.pod == '' ? '' : ' by name, because a wildcard does not count for a pod\'s token') + '; see ClusterRoles etcdmember-operator and etcdmember-restorer'
     message: an EtcdMemberTask requires the verb of its type on etcdmembertasks.druid.gardener.cloud
+  - expression: >-
+      request.operation == 'DELETE' || !has(object.spec.config.restore) || !object.spec.?allowDowntime.orValue(false) ||
+      oldObject != null && (oldObject.spec.?finish.orValue(false) || !object.spec.?finish.orValue(false)) ||
+      (object.spec.clusterRef.kind == 'Etcd' ? authorizer.group('druid.gardener.cloud').resource('etcds')
+      : authorizer.group('apps').resource('statefulsets').subresource('scale'))
+      .namespace(request.namespace).name(object.spec.clusterRef.name).check('patch').allowed()
+    reason: Forbidden
+    messageExpression: >-
+      'to create or confirm a restore with allowDowntime requires the verb patch on ' +
+      (object.spec.clusterRef.kind == 'Etcd' ? 'etcds.druid.gardener.cloud' : 'statefulsets/scale, which the role edit has') +
+      ', because the task stops a cluster that serves'
+    message: a restore with allowDowntime requires the verb patch on statefulsets/scale, or on the Etcd
   # spec.config is immutable. The controller rejects an upgrade with sameRepository whose image is of another repository.
   - expression: >-
       request.operation != 'CREATE' || !object.spec.config.?restore.?image.hasValue() &&

@@ -90,9 +90,15 @@ func SlowDefragmentation(inUse, memoryLimit int64) time.Duration {
 func ColdDefragmentation(inUse int64) time.Duration { return timeFor(inUse, pageFaultRate) }
 
 // Restore returns the time from the confirmation of a restore until clients can use the members. The data is read again, and is copied to all new
-// volumes at once. A Service sends no request to a pod before the pod is ready. The sidecars of etcd-druid wait before they start etcd.
+// volumes at once.
 func Restore(database int64, readyTakes time.Duration, hasSidecar bool) time.Duration {
-	total := 3*HelperPod + timeFor(database, diskRate) + Member{Database: database, ReadyTakes: readyTakes}.Restart()
+	return 2*HelperPod + timeFor(database, diskRate) + Return(database, readyTakes, hasSidecar)
+}
+
+// Return is Restore for data that was built before the confirmation. The volumes are switched in the time of a helper pod. A Service sends no
+// request to a pod before the pod is ready. The sidecars of etcd-druid wait before they start etcd.
+func Return(database int64, readyTakes time.Duration, hasSidecar bool) time.Duration {
+	total := HelperPod + Member{Database: database, ReadyTakes: readyTakes}.Restart()
 	if hasSidecar {
 		total += 80 * time.Second
 	}

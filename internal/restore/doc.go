@@ -8,6 +8,7 @@
 // # Terms
 //
 //   - The source is the data that is restored: one member's data, or an external source (a snapshot, a backup or an archived volume).
+//   - A return replaces the data of a serving cluster with a snapshot or an archive. It builds all new data before the members stop.
 //   - The survey reads the data on each member's volumes, and records the result in the task's status.
 //   - A worker is a short-lived pod of the task. The sender is the member whose worker builds the new data and sends it to the other workers.
 //   - Reader and Maker are the workers of a member. The Reader surveys the old data, and reports the result as Found.

@@ -157,7 +157,7 @@ type Original struct {
 	Checksums
 }
 
-// Job tells a worker which data to build. A Reader gets only Ends and Indexes.
+// Job tells a worker which data to build. A Reader gets only Ends, Indexes and Responds.
 type Job struct {
 	// Layout is where the new data goes. From is where the source member has its data. From is zero if both places are the same.
 	Layout Layout `json:"layout"`
@@ -189,6 +189,8 @@ type Job struct {
 	// Ends lists the last revisions of those copies, at which the source is hashed too. Indexes lists their last requests.
 	Ends    []int64 `json:"ends,omitempty"`
 	Indexes []int64 `json:"indexes,omitempty"`
+	// Responds is true if the member has reported the state of its data, so that a Reader need not check the pages of a locked database.
+	Responds bool `json:"responds,omitempty"`
 	// Token distinguishes the new cluster from all others.
 	Token string `json:"token"`
 	// Former is the ID of the cluster that the data is from.

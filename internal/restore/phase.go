@@ -8,8 +8,8 @@ import (
 type Phase string
 
 const (
-	// Preparing surveys the data, chooses the source, tries the new volumes, and waits for the user's confirmation. The members are unchanged. The phase
-	// ends when step StopMembers is recorded.
+	// Preparing surveys the data, chooses the source, tries the new volumes, and waits for the user's confirmation. A return also builds the new data.
+	// The members are unchanged. The phase ends when step StopMembers is recorded.
 	Preparing Phase = "Preparing"
 	// Rebuilding stops the members, and builds the new data on new volumes. The phase ends with step RecordVolumes, which is the point of no return.
 	Rebuilding Phase = "Rebuilding"

@@ -28,6 +28,8 @@ type View struct {
 	Desired v1alpha1.TaskDesired
 	// Confirmed is true if the user has confirmed the statement.
 	Confirmed bool
+	// AllowDowntime is true if the user lets the task stop a cluster that has a quorum.
+	AllowDowntime bool
 	// IsPlan is true if the user only wants to see what the task would do.
 	IsPlan bool
 	// Adopted is true if the task names EtcdMembers, and false if the task names PVCs. For a fresh cluster, only EtcdMembers prove the intended size.
@@ -85,6 +87,8 @@ type View struct {
 	Statement *v1alpha1.RestoreStatement
 	// Asked is true if the task has asked the user to confirm the statement.
 	Asked bool
+	// ConfirmableSince is when the task has asked, or else when a task was created that is confirmed already. Otherwise, it is zero.
+	ConfirmableSince time.Time
 	// Consent lists the copies that the confirmation covers. It is nil until the task asks, or stops the members.
 	Consent *v1alpha1.RestoreConsent
 	// ScaledToZero is true if the StatefulSet already had no replicas when the task stopped the members.

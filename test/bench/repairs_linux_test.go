@@ -27,10 +27,11 @@ var repairs = []repair{
 	{"restore-running", timeRestoreOfRunning, timeRestoreByHand},
 	{"restore-stopped", timeRestoreOfStopped, nil},
 	{"restore-snapshot", timeRestoreOfSnapshot, nil},
+	{"return", timeReturn, timeReturnByHand},
 }
 
-// BenchmarkRepairs measures replace until the command exits, and restore until the first write. It alternates between this checkout and
-// PRODUCTION_CHECKOUT on one cluster. The scripts come last, because their restore sets the revision back.
+// BenchmarkRepairs measures replace until the command exits, restore until the first write, and the outage of a return. It alternates
+// between this checkout and PRODUCTION_CHECKOUT on one cluster. The scripts come last, because their restore sets the revision back.
 func BenchmarkRepairs(b *testing.B) {
 	cluster := production.Start(b, production.Options{
 		MiB: int(e2e.EnvNumber(b, "PRODUCTION_MIB", 1024)), StorageClass: os.Getenv("PRODUCTION_CLASS"),
@@ -55,7 +56,8 @@ func BenchmarkRepairs(b *testing.B) {
 			all := append(times[name], took)
 			slices.Sort(all)
 			times[name] = all
-			fmt.Fprintf(b.Output(), "figures: %s took=%.1fs runs=%d median=%.1fs\n", name, took.Seconds(), len(all), all[len(all)/2].Seconds())
+			fmt.Fprintf(b.Output(), "figures: %s took=%.1fs runs=%d median=%.1fs worst=%.1fs\n",
+				name, took.Seconds(), len(all), all[len(all)/2].Seconds(), slices.Max(all).Seconds())
 		})
 	}
 	runs, other := e2e.EnvNumber(b, "PRODUCTION_RUNS", 3), os.Getenv("PRODUCTION_CHECKOUT")
@@ -157,13 +159,20 @@ func timeRestore(r *productionRun, flags ...string) (took time.Duration) {
 	return took
 }
 
-// timeRestoreByHand runs a script that has a snapshot on every node, and overwrites the members' volumes.
-func timeRestoreByHand(r *productionRun) time.Duration {
+// prepareRestoreByHand returns a script that has a snapshot on every node, and overwrites the members' volumes.
+func prepareRestoreByHand(r *productionRun) func() {
 	b, file, shell := r.B, r.SeedSnapshot(r.B), r.Lab.Image(r.B, "scripted-etcd")
 	r.Lab.Kubectl(b, "label", "--overwrite", "namespace", r.Namespace, "pod-security.kubernetes.io/enforce=privileged") // for the script's hostPath
-	loseTwo(b, r.Lab, r.Etcd)
+	return func() {
+		run(b, "env", "KUBECONFIG="+r.Lab.Kubeconfig(), "bash", "testdata/restore.sh", r.Lab.KubectlPath(), r.Namespace, file, shell)
+	}
+}
+
+func timeRestoreByHand(r *productionRun) time.Duration {
+	restoreByHand := prepareRestoreByHand(r)
+	loseTwo(r.B, r.Lab, r.Etcd)
 	served, began := make(chan time.Duration, 1), time.Now()
-	go func() { served <- serves(b, r.Etcd, began) }()
-	run(b, "env", "KUBECONFIG="+r.Lab.Kubeconfig(), "bash", "testdata/restore.sh", r.Lab.KubectlPath(), r.Namespace, file, shell)
+	go func() { served <- serves(r.B, r.Etcd, began) }()
+	restoreByHand()
 	return <-served
 }

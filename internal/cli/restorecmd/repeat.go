@@ -22,7 +22,7 @@ func (o *restoreOptions) findSameRestore(ctx context.Context) *v1alpha1.EtcdMemb
 	if o.planOnly {
 		return nil
 	}
-	requested := task.New(model.Key{}, nil, o.TaskConfig, task.Options{ProgressDeadline: o.ProgressDeadline})
+	requested := task.New(model.Key{}, nil, o.TaskConfig, o.taskOptions())
 	o.Same = &taskcmd.SameTaskFinder{
 		Tasks: o.Tasks(), Namespace: o.InNamespace, Cluster: o.Clusters[0],
 		IsSame: func(ctx context.Context, t *v1alpha1.EtcdMemberTask) bool {

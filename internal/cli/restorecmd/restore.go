@@ -22,6 +22,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/clone"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -67,7 +68,7 @@ type RestoreFlags struct {
 func NewRestoreType(flags *RestoreFlags) *taskcmd.Type {
 	return &taskcmd.Type{
 		Task:  task.Restore,
-		Short: "Restore a cluster that has permanently lost quorum",
+		Short: "Restore a cluster that has lost quorum, or return to earlier data",
 		Long: `Restore a cluster that has permanently lost quorum, from the newest data that the members have.
 
 The command first reads the data of all members, without stopping or changing anything. If the members with intact data form a
@@ -97,6 +98,9 @@ command, and so does the refusal of a split cluster.
   s3://BUCKET/PATH  A snapshot in a bucket, which this machine downloads. For a directory, the cluster's newest snapshot is used.
   pvc/NAME[/PATH]   A snapshot on a PVC. For a directory, the cluster's newest snapshot is used.
 
+With --allow-downtime and --allow-data-loss, a cluster that serves returns to a snapshot or an archive. The cluster keeps serving
+until all new volumes are built and you have confirmed. The confirmation expires after 5 minutes.
+
 With --into, the data is restored to a different, new StatefulSet. CLUSTER is only read, and can keep serving. CLUSTER does not
 have to exist if --from names an archive, a bucket, a PVC or a file. If CLUSTER does not serve, or has started empty beside older
 data, the source is compared with the PVCs and the archives of CLUSTER.`,
@@ -108,6 +112,9 @@ data, the source is compared with the PVCs and the archives of CLUSTER.`,
 
   # Restore from a snapshot file
   kubectl etcdmember restore main --from file=main-2026-12-21.db
+
+  # Return a cluster that serves to a snapshot, and give up all later writes
+  kubectl etcdmember restore main --from file=main-2026-12-21.db --allow-downtime --allow-data-loss
 
   # Restore from a bucket, after the StatefulSet main was recreated with replicas: 0, or with agents that wait for data
   kubectl etcdmember restore main --from s3://backups/prod --grant
@@ -188,7 +195,7 @@ Exit codes:
 	}
 	o.Options.AddFlags(cmd)
 	fs := cmd.Flags()
-	_ = fs.MarkHidden("allow-downtime") // The cluster is already down.
+	fs.Lookup("allow-downtime").Usage = "Stop a cluster that serves, to return to a snapshot or an archive. Also requires --allow-data-loss."
 	o.Results.AddFlags(cmd)
 	fs.Lookup("output").Usage += following.WideUsage
 	fs.StringVar(&o.FieldManager, "field-manager", v1alpha1.FieldManagerCLI, "Name of the manager used to track field ownership.")
@@ -251,7 +258,7 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 	if onlyVerifies { // The result names the snapshot, and not its directory.
 		o.restore.from = o.restore.at.String()
 	}
-	t := task.New(c.Key, members, o.TaskConfig, task.Options{ProgressDeadline: o.ProgressDeadline})
+	t := task.New(c.Key, members, o.TaskConfig, o.taskOptions())
 	if o.restore.file != "" {
 		metav1.SetMetaDataAnnotation(&t.ObjectMeta, v1alpha1.AnnotationSnapshotLocation, o.restore.from)
 	}
@@ -283,6 +290,11 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 	}
 	fmt.Fprintf(o.ErrOut, "%s created. The task reads %s\n", screen.Sanitize(kubeapi.ObjectName(created)), reads)
 	return taskclient.Typed(created)
+}
+
+// taskOptions leaves out --allow-downtime where that flag has no effect, so that such a task needs no further permission.
+func (o *restoreOptions) taskOptions() task.Options {
+	return task.Options{ProgressDeadline: o.ProgressDeadline, AllowDowntime: o.AllowDowntime && restore.AllowsReturn(*o.TaskConfig.Restore)}
 }
 
 // announceEndingTask says that a waiting task gives way to the restore. A plan must not end a task that has begun, so the plan is refused instead.

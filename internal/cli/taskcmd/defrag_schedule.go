@@ -64,7 +64,7 @@ func (o *Command) validateSchedule(args []string) error {
 // scheduleDefrag sets or removes the annotation that tells the controller when to create defragmentation tasks.
 func (o *Command) scheduleDefrag(ctx context.Context) error {
 	policy := o.Kind.schedule.DefragPolicy
-	policy.MinimumFreePercent, policy.MinimumSize, policy.AllowDowntime = o.TaskConfig.Defragment.MinimumFreePercent, o.filter.MinimumSize, o.allowDowntime
+	policy.MinimumFreePercent, policy.MinimumSize, policy.AllowDowntime = o.TaskConfig.Defragment.MinimumFreePercent, o.filter.MinimumSize, o.AllowDowntime
 	next, _ := planner.NextRun(policy.Schedule, o.Now()) // validateSchedule has checked the schedule.
 	o.Check = func(c *model.Cluster) error {
 		return planner.Changeable(c, o.Kind.Task, "for a CronJob, give --endpoints "+distribution.LocalEndpoint+" instead of the cluster")

@@ -44,7 +44,7 @@ type Options struct {
 	Kind             *Type
 	notAfter         string
 	ProgressDeadline time.Duration
-	allowDowntime    bool
+	AllowDowntime    bool
 	compareFirst     bool
 	// taskFlags are the names of the flags that configure the task. They can't be used with --plan.
 	taskFlags []string
@@ -87,7 +87,7 @@ func (o *Options) AddFlags(cmd *cobra.Command) {
 	if !o.Kind.Task.Has(task.WholeCluster) && !o.Kind.Task.Has(task.OneMember) {
 		fs.StringVarP(&o.Selector, "selector", "l", "", "Select only members whose EtcdMembers have these labels.")
 	}
-	fs.BoolVar(&o.allowDowntime, "allow-downtime", false, "Allow steps that make the cluster temporarily unavailable, such as restarting the only member.")
+	fs.BoolVar(&o.AllowDowntime, "allow-downtime", false, "Allow steps that make the cluster temporarily unavailable, such as restarting the only member.")
 	if o.Kind.Task.Has(task.Maintains) || o.Kind.Task == task.Replace {
 		fs.BoolVar(&o.compareFirst, "compare-first", false,
 			"Compare the members' data before changing a member, even if the database is larger than 128 MiB. This can take minutes.")
@@ -282,7 +282,7 @@ func FindBudgetDenial(ctx context.Context, f *invocation.Factory, p document.Tas
 // Request returns the task that the flags and arguments ask for.
 func (o *Options) Request() planner.Request {
 	r := planner.Request{
-		Config: o.TaskConfig, Members: o.MemberNames, Selector: o.ParsedSelector, AllowDowntime: o.allowDowntime,
+		Config: o.TaskConfig, Members: o.MemberNames, Selector: o.ParsedSelector, AllowDowntime: o.AllowDowntime,
 		Adjust: o.Kind.Adjust, Filter: o.filter, CompareFirst: o.compareFirst,
 	}
 	if o.Flags.Changed("progress-deadline") {

@@ -109,6 +109,11 @@ func Peek(ctx context.Context, p Paths) (*Survey, error) {
 	return (&checker{ctx: ctx, open: openFile, paths: p, unlocked: true}).check(true)
 }
 
+// Glance is like Peek, but checks only what Sanity checks. It reads few pages, and so does not compete with an etcd that serves.
+func Glance(ctx context.Context, p Paths) (*Survey, error) {
+	return (&checker{ctx: ctx, open: openFile, paths: p, unlocked: true}).check(false)
+}
+
 // CheckFile checks every page of a database file and every revision of its keys, without changing the file. The file may be a snapshot,
 // whose checksum proves only that the file equals what the member read from its disk. The fields that describe the WAL are zero. The errors
 // are the same as for Full.

@@ -19,7 +19,7 @@ func (c Choice) Consent() *v1alpha1.RestoreConsent {
 	for _, o := range c.copies {
 		switch {
 		// Any member's volume can fail its comparison after the stop. The flag gives those volumes up too, so that a repeated command ends.
-		case restore.IsTrue(c.view.Request.AllowDataLoss) && (c.leavesOut(o) || o.Kind == history.Volume || c.awaitsReplay(o)):
+		case restore.IsTrue(c.view.Request.AllowDataLoss) && (c.leavesOut(o) || o.Kind == history.Volume || c.mayGetAhead(o)):
 			consent.GivenUp = append(consent.GivenUp, o.ID)
 		case o.Record != nil && !c.leavesOut(o) && o.ID != c.Source.ID:
 			consent.Proven = append(consent.Proven, o.ID)
@@ -31,7 +31,7 @@ func (c Choice) Consent() *v1alpha1.RestoreConsent {
 // ListDoubtful returns the copies that --allow-data-loss gives up although the source may turn out to contain them. It returns nil without the flag.
 func (c Choice) ListDoubtful() (names []string) {
 	for _, o := range c.copies {
-		if restore.IsTrue(c.view.Request.AllowDataLoss) && !c.leavesOut(o) && (slices.Contains(c.Open, o) || c.awaitsReplay(o)) {
+		if restore.IsTrue(c.view.Request.AllowDataLoss) && !c.leavesOut(o) && (slices.Contains(c.Open, o) || c.mayGetAhead(o)) {
 			names = append(names, o.Name)
 		}
 	}
@@ -42,9 +42,10 @@ func (c Choice) leavesOut(o history.Copy) bool {
 	return slices.ContainsFunc(c.LeftOut, func(left loss.Omission) bool { return left.Copy.ID == o.ID })
 }
 
-// awaitsReplay reports whether the source reaches the revision of a backup only if its unapplied entries are writes.
-func (c Choice) awaitsReplay(o history.Copy) bool {
-	return o.IsBackup() && o.Revision > c.Source.Revision
+// mayGetAhead reports whether a backup can turn out to be ahead of the source. The backups of a serving cluster still receive writes. A source
+// may also reach the revision of a backup only if its unapplied entries are writes.
+func (c Choice) mayGetAhead(o history.Copy) bool {
+	return o.IsBackup() && (c.view.StopsQuorum() || o.Revision > c.Source.Revision)
 }
 
 // Unaccepted returns the omissions that the user has not accepted.

@@ -29,6 +29,9 @@ func (c Choice) List() []v1alpha1.RestoreChoice {
 	if i := slices.IndexFunc(all, c.isSource); i >= 0 && !slices.ContainsFunc(listed, c.isSource) {
 		listed = append(listed, all[i])
 	}
+	if v.StopsQuorum() { // The commands for the members' own data would be refused, and the statement names what the source leaves out.
+		listed, mayRecommend = slices.DeleteFunc(listed, func(o history.Copy) bool { return !c.isSource(o) }), false
+	}
 	var tasks []Choice
 	for _, o := range listed {
 		tasks = append(tasks, c.switchTo(o))
@@ -154,7 +157,13 @@ func summarize(omissions []loss.Omission) string {
 }
 
 // Command returns the command that creates a task's request, without --allow-data-loss.
-func Command(v *restore.View) advice.Command { return commandFor(v, datasource.RequestedFrom(v)) }
+func Command(v *restore.View) advice.Command {
+	command := commandFor(v, datasource.RequestedFrom(v))
+	if v.IsReturn() {
+		return command.With("--allow-downtime")
+	}
+	return command
+}
 
 func commandFor(v *restore.View, from string) advice.Command {
 	r := v.Request

@@ -23,12 +23,12 @@ func OtherHistories(v *restore.View) []history.History {
 }
 
 // NeedsSide reports whether the cluster is split, and the user has yet to choose a side by naming a member or an archive. A snapshot or a backup
-// replaces all sides, but only if no side serves.
+// replaces all sides, but only if no side serves, or in a return.
 func NeedsSide(v *restore.View) bool {
 	if !history.IsSplit(v.Data) || v.Request.Member != "" || v.Request.Source == v1alpha1.RestoreFromArchive {
 		return false
 	}
-	return v.Request.Source == v1alpha1.RestoreFromSurvivor || v.HasAnyServed()
+	return v.Request.Source == v1alpha1.RestoreFromSurvivor || (v.HasAnyServed() && !v.IsReturn())
 }
 
 // MayHaveWrites reports whether clients may have written to a history. A cluster without writes has revision 1. If clients write to a serving

@@ -297,7 +297,7 @@ func TestRestoreRefused(t *testing.T) {
 			kind:   decision.KindRefuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "is the only member. To return to earlier data"},
 		{name: "a quorum holds, and the snapshot is not checked", world: lost(), change: func(w *world) {
 			w.Live["main-2"], w.Request.Source = restore.Live{Answers: true, Serves: true}, v1alpha1.RestoreFromFile
-		}, kind: decision.KindRefuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "--from SNAPSHOT'. (2) Only if the source is intact, scale"},
+		}, kind: decision.KindRefuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "--from SNAPSHOT --allow-downtime --allow-data-loss'"},
 		{name: "a quorum holds, and the archive cannot be restored", world: lost(), change: func(w *world) {
 			w.Live["main-2"], w.Request.Source, w.Archive = restore.Live{Answers: true, Serves: true}, v1alpha1.RestoreFromArchive, "there is no volume pv-1"
 		}, kind: decision.KindRefuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "Do not stop the members, because there is no volume pv-1",

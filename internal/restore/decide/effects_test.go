@@ -46,7 +46,7 @@ func TestOwnersAreNamed(t *testing.T) {
 	if _, d := w.run(t); d.Reason != v1alpha1.TaskReasonFinishNotConfirmed || !strings.Contains(d.Message, "suspend it") {
 		t.Errorf("the confirmation is %s: %s", d.Reason, d.Message)
 	}
-	w.Druid, w.Request.Source, w.Live["main-0"] = true, v1alpha1.RestoreFromFile, restore.Live{Answers: true, Serves: true}
+	w.Druid, w.Request.Source, w.Live["main-0"] = true, v1alpha1.RestoreFromBackup, restore.Live{Answers: true, Serves: true}
 	if d := restorecheck.BeforeSurvey.Check(&w.View); d == nil || !strings.Contains(d.Message, "kubectl patch etcd ") {
 		t.Errorf("an Etcd that serves: %+v", d)
 	}

@@ -77,7 +77,7 @@ func prepareStop(v *restore.View) *decision.Decision {
 	return confirmAndStop(v)
 }
 
-// tryMakers returns nil when the Makers have passed their trials.
+// tryMakers returns nil when the Makers have passed their trials. The Makers of a return have then also built the data of all members.
 func tryMakers(v *restore.View) *decision.Decision {
 	if d := replaceUnfitMakers(v); d != nil {
 		return d
@@ -85,13 +85,16 @@ func tryMakers(v *restore.View) *decision.Decision {
 	if d := trySender(v); d != nil {
 		return tryTransferMeanwhile(v, d)
 	}
-	return tryTransfer(v)
+	if d := tryTransfer(v); d != nil || !v.IsReturn() || v.IsPlan {
+		return d
+	}
+	return buildData(v)
 }
 
 // mayAskDuringTrials reports whether the user can already read the question. The statement needs the contents of an external source. A plan
-// waits for the trials, because a plan must show every refusal.
+// waits for the trials, because a plan must show every refusal. A return waits, because its confirmation expires.
 func mayAskDuringTrials(v *restore.View) bool {
-	return !v.Confirmed && !v.IsPlan && (!datasource.IsExternal(v) || hasBuiltData(datasource.Sender(v).Maker))
+	return !v.Confirmed && !v.IsPlan && !v.IsReturn() && (!datasource.IsExternal(v) || hasBuiltData(datasource.Sender(v).Maker))
 }
 
 // recordMembers returns the step that records the members of the restored cluster.

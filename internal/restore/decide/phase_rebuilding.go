@@ -30,7 +30,7 @@ func decideRebuilding(v *restore.View) *decision.Decision {
 		return d
 	}
 	if datasource.IsExternal(v) {
-		return compareMeanwhile(v, buildData(v))
+		return compareMeanwhile(v, buildAndRecord(v))
 	}
 	// Running members may have changed their data since the first survey.
 	if d := surveyData(v, afterStop); d != nil {
@@ -39,10 +39,10 @@ func decideRebuilding(v *restore.View) *decision.Decision {
 	if d := restorecheck.AfterSecondSurvey.Check(v); d != nil {
 		return d
 	}
-	return cmp.Or(askAboutEnds(v), restorecheck.AfterComparing.Check(v), buildData(v))
+	return cmp.Or(askAboutEnds(v), restorecheck.AfterComparing.Check(v), buildAndRecord(v))
 }
 
-// compareMeanwhile reads the members' volumes while the workers copy an external source. It returns next, which is the decision of buildData, if
+// compareMeanwhile reads the members' volumes while the workers copy an external source. It returns next, which is the decision of buildAndRecord, if
 // no such step is due.
 func compareMeanwhile(v *restore.View, next *decision.Decision) *decision.Decision {
 	// The workers that build the data start first, so that the readers do not use up their quota.
@@ -58,7 +58,13 @@ func compareMeanwhile(v *restore.View, next *decision.Decision) *decision.Decisi
 	return cmp.Or(restorecheck.AfterComparing.Check(v), checkEmptyVolumes(v, next))
 }
 
-// buildData builds the sender's new data, copies the data to the other members' new volumes, and records the volumes.
+// buildAndRecord builds whatever data is still missing, and then passes the point of no return.
+func buildAndRecord(v *restore.View) *decision.Decision {
+	return cmp.Or(buildData(v),
+		restore.Act(restore.RecordVolumes, "", "", "record the volumes with the new data. After this step, the members do not return to their old data"))
+}
+
+// buildData builds the sender's new data, and copies the data to the other members' new volumes. It returns nil when all data is complete.
 func buildData(v *restore.View) *decision.Decision {
 	if d := replaceUnfitMakers(v); d != nil {
 		return d
@@ -98,7 +104,7 @@ func buildData(v *restore.View) *decision.Decision {
 	case len(waiting) > 0:
 		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonRebuilding, "copying the new data to the members' new volumes: %s", strings.Join(waiting, "; "))
 	}
-	return restore.Act(restore.RecordVolumes, "", "", "record the volumes with the new data. After this step, the members do not return to their old data")
+	return nil
 }
 
 // startSender tells the sender's Maker to build the data, or creates that Maker.

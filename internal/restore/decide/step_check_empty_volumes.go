@@ -18,7 +18,7 @@ import (
 // emptyCheckTimeout is how long after the start of the check a restore still waits for the result. The cluster is down meanwhile.
 const emptyCheckTimeout = 10 * time.Second
 
-// checkEmptyVolumes returns the next step of the check, or else next, which is the decision of buildData.
+// checkEmptyVolumes returns the next step of the check, or else next, which is the decision of buildAndRecord.
 func checkEmptyVolumes(v *restore.View, next *decision.Decision) *decision.Decision {
 	isMade := next.Step.Name == restore.RecordVolumes
 	var candidates []string

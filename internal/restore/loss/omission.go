@@ -124,8 +124,8 @@ func findInPublishedRevision(v *restore.View, source history.Copy, left []histor
 	case history.IsSplit(v.Data), slices.ContainsFunc(left, hasReachedIt):
 		return nil
 	// The members have accepted writes since the task began to build the data. Those writes may still be on a volume, where a new survey would find
-	// them.
-	case v.NewestAtRebuild > 0 && v.Published > v.NewestAtRebuild:
+	// them. A return expects such writes.
+	case v.NewestAtRebuild > 0 && !v.StopsQuorum() && v.Published > v.NewestAtRebuild:
 		o.What = fmt.Sprintf("the cluster has reached revision %d, but had only revision %d when the data was read", v.Published, v.NewestAtRebuild)
 		o.Remedy = "run the command again"
 	case !v.PublishedAt.IsZero():

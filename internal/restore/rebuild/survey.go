@@ -57,7 +57,9 @@ func surveyMember(ctx context.Context, root string, job restore.Job) restore.Fou
 	}
 	s, err := checkExamined(ctx, paths, d, err)
 	locked := errors.Is(err, datadir.ErrLocked)
-	if locked {
+	if locked && job.Responds {
+		s, err = glance(ctx, paths)
+	} else if locked {
 		s, err = peek(ctx, paths)
 	}
 	if corrupt := (*datadir.CorruptError)(nil); errors.As(err, &corrupt) || errors.Is(err, errLacksWrites) {
@@ -146,6 +148,17 @@ func peek(ctx context.Context, paths datadir.Paths) (*datadir.Survey, error) {
 		return nil, datadir.ErrLocked
 	}
 	return s, err
+}
+
+// glance reads the IDs and the log of a member that responds. The task takes the state of such data from etcd, so a check of every page would
+// only load the member's disk. Writes can disturb a read, so an error says nothing about the data.
+func glance(ctx context.Context, paths datadir.Paths) (*datadir.Survey, error) {
+	for range 3 {
+		if s, err := datadir.Glance(ctx, paths); err == nil {
+			return s, nil
+		}
+	}
+	return nil, datadir.ErrLocked
 }
 
 // layoutOf returns the data's paths relative to the root.

@@ -46,6 +46,9 @@ func listOtherRefusals(v *restore.View, first *decision.Decision) []*decision.De
 	if v.HasStoppedMembers() || v.Started || needsNoRestore {
 		return nil
 	}
+	if first.Reason == v1alpha1.TaskReasonQuorumHolds && restore.AllowsReturn(v.Request) {
+		v = v.AsReturn()
+	}
 	all := listClusterRefusals(v)
 	if !hasQuorum { // The data of serving members changes until the user stops them.
 		all = append(all, listDataRefusals(v)...)

@@ -12,7 +12,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // A restore must not stop members that cannot come back, or create volumes that cannot hold the data. Rolls have the same risks, so this file
@@ -55,7 +54,9 @@ func listStopRefusals(v *restore.View) (all []*decision.Decision) {
 		// does not see the deletion.
 		if !m.Pod.Deleting && !m.Pod.Lost {
 			// A hook that only removes its member fails without a quorum. checkNoRemovingHook covers a side of a split that has a quorum.
-			stop.Hooks = model.StopHooks{Unknown: m.Pod.Hooks.Unknown, Set: m.Pod.Hooks.Set, Namespace: m.Pod.Hooks.Namespace}
+			if stop.Hooks = m.Pod.Hooks; !v.StopsQuorum() {
+				stop.Hooks.Removing = ""
+			}
 		}
 		for _, o := range stop.CheckAll() {
 			if !slices.ContainsFunc(all, func(d *decision.Decision) bool { return d.Reason == o.Reason }) {

@@ -54,8 +54,8 @@ func checkFencedMembersSilent(v *restore.View) *decision.Decision {
 
 // checkNoWritesSinceSurvey refuses to continue if the members may have accepted writes while the scheduling gate was missing.
 func checkNoWritesSinceSurvey(v *restore.View) *decision.Decision {
-	// One side of a split is expected to serve until the task stops that side.
-	isServing := !history.IsSplit(v.Data) && slices.ContainsFunc(v.All(), func(m restore.Member) bool { return v.Live[m.Name].Serves })
+	// The members of a return, and one side of a split, are expected to serve until the task stops them.
+	isServing := !v.StopsQuorum() && !history.IsSplit(v.Data) && slices.ContainsFunc(v.All(), func(m restore.Member) bool { return v.Live[m.Name].Serves })
 	// The survey after the stop is not repeated, so any write since that survey would be lost unnoticed.
 	isSurveyFinal := slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return restore.IsTrue(d.Stopped) })
 	if isServing || isSurveyFinal {

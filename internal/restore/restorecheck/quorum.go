@@ -1,8 +1,6 @@
 package restorecheck
 
 import (
-	"cmp"
-	"path"
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -26,11 +24,13 @@ const (
 		"Read those keys with 'etcdctl get --rev', or restore into a second cluster with --into"
 )
 
-// checkQuorumLost refuses to restore a cluster that serves, unless the cluster is split.
+// checkQuorumLost refuses to restore a cluster that serves, unless the cluster is split, or the user has requested a return.
 func checkQuorumLost(v *restore.View) *decision.Decision {
 	i := slices.IndexFunc(v.All(), func(m restore.Member) bool { return v.HasServed(m.Name) })
+	// After an abort, a member whose PVC was being deleted would start without its data.
+	mayReturn := restore.AllowsReturn(v.Request) && !v.IsArchiveRefused() && statement.AdviseRetainingVolumes(v) == ""
 	switch {
-	case i < 0:
+	case i < 0, mayReturn && v.AllowDowntime:
 		return nil
 	case len(v.Data) == 0 && mayBeSplit(v):
 		return nil // The survey will show whether the cluster is split.
@@ -41,6 +41,9 @@ func checkQuorumLost(v *restore.View) *decision.Decision {
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
 			"the cluster has a quorum: %s serves. Do not stop the members, because %s. To list the archives, run %s",
 			v.All()[i].Name, v.Archive, advice.Plugin("archive list").In(v.Cluster.Namespace).Quoted())
+	case mayReturn:
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
+			"the cluster has a quorum: %s serves. To replace the cluster's data with %s, %s", v.All()[i].Name, datasource.Name(v), adviseReturn(v))
 	case v.Request.Source != v1alpha1.RestoreFromSurvivor:
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
 			"the cluster has a quorum: %s serves. To replace the cluster's data with %s, follow these steps. (1) Check the source: %s. "+
@@ -81,10 +84,8 @@ func sourceCheckCommand(v *restore.View) advice.Command {
 		return advice.Plugin("archive verify", v.Request.ArchiveName).In(v.Cluster.Namespace)
 	case v1alpha1.RestoreFromBackup:
 		return verify
-	case v1alpha1.RestoreFromClaim:
-		return verify.With("--from", path.Join("pvc", v.Request.ClaimName, v.Request.Path))
 	default:
-		return verify.With("--from", cmp.Or(v.SnapshotLocation, "SNAPSHOT"))
+		return verify.With("--from", datasource.RequestedFrom(v))
 	}
 }
 

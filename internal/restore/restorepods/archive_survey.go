@@ -36,7 +36,7 @@ func (c *Client) SurveyArchive(ctx context.Context, cluster *model.Cluster, t *v
 	if err := c.mountArchive(ctx, r, pod, a); err != nil {
 		return err
 	}
-	askAboutEnds(pod, &a.Data)
+	giveJob(pod, questionAbout(&a.Data))
 	return c.withTotalNeed(ctx, r, c.workers.Create(ctx, r.builder, pod))
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -49,18 +50,25 @@ func (c *Client) createReader(ctx context.Context, r *objects, member string, ch
 	}
 	r.mountBesideMember(pod, member)
 	change(pod)
-	if status := r.t.Status.Restore; status != nil {
-		askAboutEnds(pod, restore.DataOf(status.Data, member))
+	job := questionAbout(restore.DataOf(ptr.Deref(r.t.Status.Restore, v1alpha1.TaskRestore{}).Data, member))
+	if m := r.cluster.Member(member); m != nil {
+		job.Responds = m.Live.Known() && m.Live.Value.Err == ""
 	}
+	giveJob(pod, job)
 	return c.withTotalNeed(ctx, r, c.workers.Create(ctx, r.builder, pod))
 }
 
-// askAboutEnds gives a Reader the question that the task has recorded for some data. d may be nil.
-func askAboutEnds(reader *corev1.Pod, d *v1alpha1.RestoreData) {
-	if d != nil && restore.NeedsRead(d) {
-		job, _ := json.Marshal(restore.Job{Ends: d.Ends.Revisions, Indexes: d.Ends.Indexes}) // Numbers cannot fail.
-		reader.Spec.Containers[0].Args = append(reader.Spec.Containers[0].Args, "--job="+string(job))
+// questionAbout returns the job with the question that the task has recorded for some data. d may be nil.
+func questionAbout(d *v1alpha1.RestoreData) restore.Job {
+	if d == nil || !restore.NeedsRead(d) {
+		return restore.Job{}
 	}
+	return restore.Job{Ends: d.Ends.Revisions, Indexes: d.Ends.Indexes}
+}
+
+func giveJob(reader *corev1.Pod, job restore.Job) {
+	text, _ := json.Marshal(job) // The type has no field that can fail.
+	reader.Spec.Containers[0].Args = append(reader.Spec.Containers[0].Args, "--job="+string(text))
 }
 
 func (c *Client) requestSurvey(ctx context.Context, r *objects, standby *corev1.Pod) error {

@@ -1,6 +1,7 @@
 package statement
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -56,7 +57,7 @@ func listFacts(v *restore.View, s *v1alpha1.RestoreStatement) []string {
 		facts = append([]string{describeSource(v), identity, DescribeSize(v, s), DescribeLoss(s)}, describeOmissions(c)...)
 		facts = append(facts, advice.Prefixed("some data is missing, damaged or unreadable", ListUnusableData(v)))
 	}
-	facts = append(append(facts, listWarnings(v)...), warnOfDoubtful(c), choice.Mention(c.ListIfAnyIsLeftOut()))
+	facts = append(append(facts, listWarnings(v)...), warnOfDoubtful(v, c), choice.Mention(c.ListIfAnyIsLeftOut()))
 	return slices.DeleteFunc(facts, func(fact string) bool { return fact == "" })
 }
 
@@ -78,7 +79,11 @@ func describeOmissions(c choice.Choice) (facts []string) {
 }
 
 // warnOfDoubtful names the copies that the flag gives up before they are compared. It returns an empty string if there is no such copy.
-func warnOfDoubtful(c choice.Choice) string {
+func warnOfDoubtful(v *restore.View, c choice.Choice) string {
+	if v.StopsQuorum() {
+		return fmt.Sprintf("the cluster is serving. --allow-data-loss also gives up all writes until the stop%s. The confirmation expires after %.0f minutes",
+			advice.Prefixed(", and any later writes in ", plural.Enumerate(c.ListDoubtful())), restore.ConfirmationTimeout.Minutes())
+	}
 	return advice.Prefixed("--allow-data-loss also gives up any writes that the task finds after the stop in ", plural.Enumerate(c.ListDoubtful()))
 }
 

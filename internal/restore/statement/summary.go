@@ -59,7 +59,7 @@ func Summarize(v *restore.View) (lines []v1alpha1.RestoreLine) {
 	if size := DescribeSize(v, s); size != describeVoters(s) {
 		add(LabelWarning, size)
 	}
-	add(LabelWarning, warnOfDoubtful(c))
+	add(LabelWarning, warnOfDoubtful(v, c))
 	add(LabelWarning, listWarnings(v)...)
 	return lines
 }
@@ -125,9 +125,13 @@ func describeDowntime(v *restore.View, s *v1alpha1.RestoreStatement) string {
 	if d := datasource.Source(v); d.DBSize != nil {
 		size = d.DBSize.Value()
 	}
-	duration := "about " + estimate.Format(estimate.Restore(size, v.Set.ReadyTakes, v.Druid))
-	if size == 0 {
-		duration = "at least " + estimate.Format(estimate.Restore(0, v.Set.ReadyTakes, v.Druid))
+	estimateOf, duration := estimate.Restore, "about "
+	if v.IsReturn() {
+		estimateOf = estimate.Return
 	}
+	if size == 0 {
+		duration = "at least "
+	}
+	duration += estimate.Format(estimateOf(size, v.Set.ReadyTakes, v.Druid))
 	return fmt.Sprintf("%s; longer if volumes are slow to attach. All members stop, and %s", duration, describeVoters(s))
 }

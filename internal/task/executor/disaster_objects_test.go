@@ -67,6 +67,8 @@ type disasterAPI struct {
 	names int
 	// hasStopped is true once the current restore has stopped the members. keepsWorkVolumes is story.hasOlderRelease.
 	hasStopped, keepsWorkVolumes bool
+	// allowsDowntime is the flag of the next restores.
+	allowsDowntime bool
 	// scheduled is what the pod of the last snapshot Job has reported. afterConfirmation happens when the user has confirmed. Both may be nil.
 	scheduled         *model.ScheduledSnapshot
 	afterConfirmation func()

@@ -39,6 +39,8 @@ type outcome struct {
 	// engine has the task and its last view. hasNewVolumes is true if the task has created its temporary PVCs.
 	engine        *restoreEngine
 	hasNewVolumes bool
+	// unbuilt is how many members lacked their new data when the task asked.
+	unbuilt int
 }
 
 // truth is what the pods of a restore would find. The product sees only their reports.
@@ -138,7 +140,7 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 	if err != nil {
 		return outcome{refused: v1alpha1.TaskReasonMemberMissing, message: err.Error()}
 	}
-	t := task.New(c.Key, members, v1alpha1.TaskConfig{Restore: requestOf(from, allowLoss)}, task.Options{})
+	t := task.New(c.Key, members, v1alpha1.TaskConfig{Restore: requestOf(from, allowLoss)}, task.Options{AllowDowntime: a.allowsDowntime})
 	t.Name, a.hasStopped = a.newName("task"), false
 	t.UID = types.UID(t.Name)
 	e, o := &restoreEngine{pass: &pass{Executor: &Executor{now: time.Now}, t: t, c: c}}, a.read(c, t)
@@ -186,6 +188,11 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 				a.t.Fatalf("%+v from %s: the task waits for a confirmation, and does not print the command: %s", d, from, next.Message)
 			}
 			out.asked = next.Message
+			for _, m := range o.Members {
+				if !m.Maker.Done && !m.Maker.Made.Source {
+					out.unbuilt++
+				}
+			}
 			status.AskedAt, status.Consent = &metav1.Time{}, choice.Choose(&e.view).Consent()
 			if a.afterConfirmation != nil {
 				a.afterConfirmation()
@@ -264,6 +271,7 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 				from = fromBackup
 			}
 			maker.Made, out.revision = d.made(from, job)
+			maker.Made.Revision = max(job.Published, maker.Made.From.Revision) + restore.Bump
 			each(step.Member, func(m *restore.Member) { m.Maker = maker })
 		default:
 			a.t.Fatalf("%+v from %s: the model does not expect %s: %s", d, from, next.Reason, next.Message)

@@ -84,7 +84,7 @@ func walkedTasks() map[string]func(testing.TB) *sim {
 		}
 	}
 	all["restore"], all["ordered restore"], all["start with the old data"] = newRestoreSim, newOrderedRestoreSim, newStartSim
-	all["restore of stopped members"] = newIdleSim
+	all["restore of stopped members"], all["return"] = newIdleSim, newReturnSim
 	all["restore from a backup, with small pods and without logs"] = func(t testing.TB) *sim {
 		s := newRestoreSim(t)
 		s.restore.hasSmallTrial, s.restore.hasNoLogs = true, true
@@ -95,6 +95,7 @@ func walkedTasks() map[string]func(testing.TB) *sim {
 	abortAt("three members", step.SwitchVolumes)
 	abortAt("upgrade", step.EvictPod)
 	abortAt("restore", restore.RebuildSource)
+	abortAt("return", restore.StopMembers)
 	all["archive"] = func(t testing.TB) *sim {
 		s := newSim(t, 3, v1alpha1.TaskConfig{Archive: &v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume}})
 		s.hibernated = true

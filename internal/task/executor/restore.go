@@ -276,7 +276,12 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		Live: map[string]restore.Live{}, LastProgress: lastProgressAt(t),
 		LargestDB: estimate.LargestDatabase(c, t), SnapshotLocation: t.Annotations[v1alpha1.AnnotationSnapshotLocation],
 		Access: c.Access, Script: safety.FindErasingScript(c), EarlierClaims: c.EarlierClaims,
-		IsPlan: metav1.HasAnnotation(t.ObjectMeta, v1alpha1.AnnotationPlan),
+		IsPlan: metav1.HasAnnotation(t.ObjectMeta, v1alpha1.AnnotationPlan), AllowDowntime: ptr.Deref(t.Spec.AllowDowntime, false),
+	}
+	if st.Restore != nil && st.Restore.AskedAt != nil {
+		v.ConfirmableSince = st.Restore.AskedAt.Time
+	} else if v.Confirmed {
+		v.ConfirmableSince = t.CreationTimestamp.Time
 	}
 	for _, a := range st.Archives {
 		v.OldVolumes = append(v.OldVolumes, a.Name)

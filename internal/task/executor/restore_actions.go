@@ -133,6 +133,9 @@ func (e *restoreEngine) stopMembers(ctx context.Context, step step.Step) error {
 		if !datasource.IsExternal(&e.view) {
 			r.Source, r.ConfirmedRevision = datasource.MemberData(&e.view).Member, datasource.MemberData(&e.view).Revision
 		}
+		if e.view.StopsQuorum() {
+			e.recordLastRevisions()
+		}
 		e.recordFences()
 	}
 	// The admission policy etcdmember-rollouts prevents the StatefulSet controller from deleting these pods.

@@ -120,6 +120,17 @@ func (e *restoreEngine) recordSurvey(stopped bool) {
 	history.MarkSuperseded(r.Data, e.view.Request.Member)
 }
 
+// recordLastRevisions updates the survey of the serving members just before they stop. A return does not read their volumes again, and the
+// stated loss and the records of the archives come from this survey.
+func (e *restoreEngine) recordLastRevisions() {
+	for name, live := range e.view.Live {
+		d := restore.DataOf(e.restoreStatus().Data, name)
+		if d != nil && d.State == v1alpha1.RestoreDataInUse && live.Serves && live.ClusterID == string(d.ClusterID) && live.AppliedIndex > d.Index {
+			d.Revision, d.Index, d.Unapplied = live.Revision, live.AppliedIndex, 0
+		}
+	}
+}
+
 // askAboutEnds records the question on the source's data, which is then read again.
 func (e *restoreEngine) askAboutEnds(ctx context.Context, step step.Step) error {
 	e.recordQuestion()

@@ -52,6 +52,9 @@ type simRestore struct {
 	intact  bool
 	hash    string
 	hashErr error
+	// hasClients is true if each tick adds a write while a quorum serves the old data. writes counts them.
+	hasClients bool
+	writes     int64
 	// unfinished is the StatefulSet's annotation that names an unfinished restore.
 	unfinished string
 	// onStoppedRead changes the pod that reads a member's data after the members were stopped. It may be nil.
@@ -95,10 +98,17 @@ func (r *simRestore) tick() {
 		}
 		waits = waits || (r.Set.Ordered && !r.serves(m))
 	})
+	if r.hasClients && r.servesOldData() {
+		r.writes++
+	}
 	unplaced := slices.ContainsFunc(r.Members, func(m restore.Member) bool { return !m.Claims[0].Placed() && !m.Pod.Held })
 	if r.hasReplacedClaim() && unplaced && !r.s.etcd.suspended {
 		r.s.violate("etcd-druid may start a member on its old volume")
 	}
+}
+
+func (r *simRestore) servesOldData() bool {
+	return r.intact && !r.hasReplacedClaim() && slices.ContainsFunc(r.Members, func(m restore.Member) bool { return r.serves(&m) })
 }
 
 func (r *simRestore) hasReplacedClaim() bool {
@@ -178,10 +188,13 @@ func (r *simRestore) cluster(context.Context, model.Key) (*model.Cluster, error)
 		c.Members = append(c.Members, model.Member{
 			Name: m.Name, Pod: m.Name, NoLease: true, PodState: known(pod), Claim: known(model.Claim{Volume: m.Claims[0].Volume, Phase: "Bound"}),
 		})
-		if r.runsRestored(m) {
+		if r.runsRestored(m) && (!r.hasClients || r.hasReplacedClaim()) {
 			c.Backups.Value.Full.Revision = restoredRevision
 		}
 	})
+	if r.hasClients {
+		c.Backups.Value.Delta = model.Snapshot{Revision: simRevision + r.writes, Time: r.s.clock}
+	}
 	return c, r.s.count(func() error { return nil })
 }
 
@@ -190,8 +203,8 @@ func (r *simRestore) query(_ context.Context, c *model.Cluster) error {
 		m := &c.Members[i]
 		if m.Live = known(model.Live{Err: "connection refused", Reached: true}); r.runsRestored(r.member(m.Name)) {
 			m.Live, m.ClusterID, m.Revision = known(model.Live{Serves: r.serves(r.member(m.Name)), Reached: true}), known("c2"), known(restoredRevision)
-			if r.intact {
-				m.ClusterID, m.Revision, m.RaftAppliedIndex = known("c1"), known(int64(simRevision)), known(int64(9))
+			if r.intact && !r.hasReplacedClaim() {
+				m.ClusterID, m.Revision, m.RaftAppliedIndex = known("c1"), known(simRevision+r.writes), known(9+r.writes)
 			}
 			r.answer(m)
 		}
@@ -255,6 +268,9 @@ func (r *simRestore) ReadBackup(context.Context, *model.Cluster, *v1alpha1.EtcdM
 func (r *simRestore) StopMembers(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask, string) error {
 	r.s.has(safety.StopsMember)
 	return r.s.call(func() error {
+		if r.hasClients && r.servesOldData() {
+			r.judgeStopOfQuorum()
+		}
 		if r.Set.Replicas > 0 || !r.Set.Gated {
 			r.Set.Generation++
 		}
@@ -304,6 +320,9 @@ func (r *simRestore) RequestSender(_ context.Context, _ *model.Cluster, _ *v1alp
 		}
 		if w.IsMute = r.hasNoLogs && w.Work == restore.Build && !request.ExitsToReport; w.Made.Digest != "" && !w.IsMute {
 			w.Made.Source, w.Made.Keys, r.built[request.Job.Member.Name] = true, restoredKeys, true
+			if r.hasClients { // The snapshot is current until the first write.
+				w.Made.From.Revision = simRevision
+			}
 		}
 		return nil
 	})

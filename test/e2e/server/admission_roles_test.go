@@ -4,6 +4,8 @@ import (
 	"context"
 	"testing"
 
+	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/dynamic"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -39,7 +41,26 @@ func restrictedCases(t *testing.T, s *apiServer) []admissionCase {
 		fields["source"], fields["verifyOnly"] = source, true
 		return task("restore", fields)
 	}
+	returning := func(name, kind string) *unstructured.Unstructured {
+		obj := newTask(name, "restore")
+		set(t, obj, true, "spec", "allowDowntime")
+		set(t, obj, kind, "spec", "clusterRef", "kind")
+		return obj
+	}
+	s.in(t, "etcd", taskResource, returning("returning", "StatefulSet"))
+	s.in(t, "etcd", rbacv1.SchemeGroupVersion.WithResource("roles"), e2e.ParseObject(t, `{apiVersion: rbac.authorization.k8s.io/v1, kind: Role,
+		metadata: {name: scaler}, rules: [{apiGroups: [apps], resources: [statefulsets/scale], resourceNames: [main], verbs: [patch]}]}`))
+	s.in(t, "etcd", rbacv1.SchemeGroupVersion.WithResource("rolebindings"), e2e.ParseObject(t, `{apiVersion: rbac.authorization.k8s.io/v1,
+		kind: RoleBinding, metadata: {name: scaler}, roleRef: {kind: Role, name: scaler}, subjects: [{kind: User, name: scaler}]}`))
+	s.bind(t, "etcd", "user:scaler", "etcdmember-restorer-restricted")
+	scaler, confirm := s.as(t, "scaler"), patch(taskResource, "returning", `{"spec":{"finish":true}}`)
 	return []admissionCase{
+		{"restorer stops a quorum", restorer, create(taskResource, returning("new", "StatefulSet")), "patch on statefulsets/scale", "etcdmember-tasks"},
+		{"restorer confirms that stop", onlyRestorer, confirm, "patch on statefulsets/scale", "etcdmember-tasks"},
+		{"restorer aborts that stop", onlyRestorer, patch(taskResource, "returning", `{"spec":{"desired":"Aborted"}}`), "", ""},
+		{"scaler stops a quorum", scaler, create(taskResource, returning("new", "StatefulSet")), "", ""},
+		{"scaler confirms that stop", scaler, confirm, "", ""},
+		{"scaler stops an Etcd", scaler, create(taskResource, returning("new", "Etcd")), "patch on etcds", "etcdmember-tasks"},
 		{"rehearser verifies a file", rehearser, verify("File", map[string]any{}), "", ""},
 		{"rehearser verifies the schedule's claim", rehearser, verify("Claim", map[string]any{"claimName": "a", "scheduledClaim": true}), "", ""},
 		{"rehearser verifies any claim", rehearser, verify("Claim", map[string]any{"claimName": "a"}), "requires the verb anyClaim", "etcdmember-tasks"},

@@ -91,7 +91,8 @@ type EtcdMemberTaskSpec struct {
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s')",message="ttlAfterFinished must not be negative"
 	TTLAfterFinished *metav1.Duration `json:"ttlAfterFinished,omitempty"`
 	// allowDowntime permits steps that make the cluster unavailable for a while, such as any roll of a single-member
-	// cluster.
+	// cluster. A restore from a file, a PVC or an archive may then stop a cluster that serves. Such a restore also needs allowDataLoss, and
+	// expires 5 minutes after asking for finish. If finish is set before the task asks, that time starts with the task's creation.
 	// +optional
 	AllowDowntime *bool `json:"allowDowntime,omitempty"`
 

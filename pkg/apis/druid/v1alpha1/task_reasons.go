@@ -23,7 +23,8 @@ const (
 const (
 	// TaskReasonNotSupported means that this version cannot carry out the requested operation.
 	TaskReasonNotSupported = "NotSupported"
-	// TaskReasonExpired means that spec.notAfter passed before the first step, or a member's notAfter before that member's turn.
+	// TaskReasonExpired means that spec.notAfter passed before the first step, or a member's notAfter before that member's turn. It also
+	// means that a restore has not stopped a serving cluster within 5 minutes of its question.
 	TaskReasonExpired = "Expired"
 	// TaskReasonOtherTask means that another task on the same cluster has not finished.
 	TaskReasonOtherTask = "OtherTask"
