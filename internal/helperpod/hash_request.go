@@ -5,6 +5,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// EnvHashLater is set in a pod that starts before its comparison. That pod does not touch the volume until the first request, which has no Head.
+const EnvHashLater = "ETCDMEMBER_HASH_LATER"
+
 // HashRequest asks a pod to hash the database of a running member. The controller repeats the request to change the turn.
 type HashRequest struct {
 	Revision int64 `json:"revision"`

@@ -27,6 +27,8 @@ type Workload struct {
 	// keyed by member.
 	Hooks        map[string]StopHooks
 	Measurements map[string]Measurement
+	// Hashed lists the members' pods beside which the task has a pod that hashes the database.
+	Hashed []string
 	// Provisional says how long after the start of a container its script may still restart etcd. The key is the name of the member's pod.
 	Provisional map[string]time.Duration
 	// Restarts is keyed by the name of the member's pod.

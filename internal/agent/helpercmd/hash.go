@@ -34,6 +34,11 @@ func newHashCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			ctx, cancel := context.WithTimeout(c.Context(), hashTimeout)
 			defer cancel()
+			if os.Getenv(helperpod.EnvHashLater) != "" {
+				if _, err := awaitHashRequest(ctx, helperpod.Inbox(args[1]), func(r helperpod.HashRequest) bool { return r.Turn != "" }); err != nil {
+					return err
+				}
+			}
 			free, err := disk.FreeSpace(args[0])
 			if err != nil {
 				return err
@@ -71,7 +76,7 @@ func (h *fileHasher) hash(ctx context.Context, volume string) (*keyhash.Result, 
 	}
 	defer file.Close()
 	h.report(ctx)
-	request, err := h.awaitRequest(ctx)
+	request, err := awaitHashRequest(ctx, h.inbox, func(r helperpod.HashRequest) bool { return r.Head != nil })
 	if err != nil {
 		return nil, err
 	}
@@ -105,10 +110,10 @@ func (h *fileHasher) report(context.Context) {
 	_ = h.log.Print(helperpod.HashReport{Free: h.free, Read: h.read.Load()}) // The last line reports an unwritable log.
 }
 
-func (h *fileHasher) awaitRequest(ctx context.Context) (helperpod.HashRequest, error) {
+func awaitHashRequest(ctx context.Context, inbox helperpod.Inbox, isWanted func(helperpod.HashRequest) bool) (helperpod.HashRequest, error) {
 	ctx, cancel := context.WithTimeout(ctx, hashRequestTimeout)
 	defer cancel()
-	request, err := helperpod.Await(ctx, h.inbox, parseHashRequest, func(r helperpod.HashRequest) bool { return r.Head != nil })
+	request, err := helperpod.Await(ctx, inbox, parseHashRequest, isWanted)
 	if err != nil {
 		return request, fmt.Errorf("waiting for the controller's request: %w", err)
 	}

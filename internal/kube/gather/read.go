@@ -16,6 +16,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/measure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/memberpods"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
@@ -131,6 +132,7 @@ func (c *Client) readPods(ctx context.Context, w *model.Workload, cluster *model
 	if w.Restarts, err = c.readRestarts(ctx, cluster, t, &set.Set, pods.Value); err != nil {
 		return err
 	}
+	w.Hashed = measure.ListHashed(t, pods.Value)
 	if t.Spec.Config.Defragment != nil || mayNeedDataSearch(w.Restarts) {
 		if w.Measurements, err = c.measure.Read(ctx, cluster, t, pods.Value); err != nil {
 			return err

@@ -39,30 +39,83 @@ type Hashers struct {
 	Free map[string]int64
 }
 
-// StartHashers creates a pod beside each member, and waits until all pods have opened their files. Call EndMeasurement afterwards, also after an
-// error.
+// PrepareHashers creates a pod beside each member, so that a later call of StartHashers need not wait for the pod's start. Until then, the pods
+// read nothing.
+func (c *Client) PrepareHashers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) error {
+	w, err := c.builderForHashers(ctx, cluster, t, members)
+	for i := 0; err == nil && i < len(members); i++ {
+		_, err = c.createHasher(ctx, w, t, cluster.Member(members[i]), corev1.EnvVar{Name: helperpod.EnvHashLater, Value: "true"})
+	}
+	return err
+}
+
+// builderForHashers fails if a member's volume allows no second mount.
+func (c *Client) builderForHashers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) (worker.Builder, error) {
+	known, err := c.Read(ctx, cluster, t, nil)
+	if err != nil {
+		return worker.Builder{}, err
+	}
+	if i := slices.IndexFunc(members, func(member string) bool { return known[member].Impossible != "" }); i >= 0 {
+		return worker.Builder{}, fmt.Errorf("mounting the volume of %s: %s", members[i], known[members[i]].Impossible)
+	}
+	return c.workers.BuilderFor(ctx, t)
+}
+
+func (c *Client) createHasher(ctx context.Context, w worker.Builder, t *v1alpha1.EtcdMemberTask, m *model.Member, env ...corev1.EnvVar) (*corev1.Pod, error) {
+	pod, err := newVolumePod(w, cmp.Or(c.agentImage, w.AgentImage()), t, m, hashContainer, "hash-database")
+	if err != nil {
+		return nil, err
+	}
+	request := worker.AddRequestVolume(pod)
+	own := &pod.Spec.Containers[0]
+	own.Args, own.Env = append(own.Args, request), append(own.Env, env...)
+	// An existing pod is an error, because it could answer an earlier request.
+	return c.workers.Admit(ctx, w, pod, kubeclient.CreateOptions())
+}
+
+// wakeHasher returns the member's prepared pod, which is told to open the database. It returns nil if there is no such pod that still waits.
+func (c *Client) wakeHasher(ctx context.Context, t *v1alpha1.EtcdMemberTask, m *model.Member, pods []corev1.Pod) *corev1.Pod {
+	i := slices.IndexFunc(pods, func(p corev1.Pod) bool {
+		isWaiting := p.DeletionTimestamp == nil && !worker.OutcomeOf(&p).Ended && p.Annotations[v1alpha1.AnnotationLastPass] == ""
+		isPrepared := slices.ContainsFunc(p.Spec.Containers[0].Env, func(e corev1.EnvVar) bool { return e.Name == helperpod.EnvHashLater })
+		return isPodOf(&p, t, m) && isPrepared && isWaiting && p.Spec.NodeName == m.PodState.Value.Node
+	})
+	if i < 0 || c.sendRequest(ctx, &pods[i], helperpod.HashRequest{Turn: model.TurnCache}) != nil {
+		return nil
+	}
+	return &pods[i]
+}
+
+func (c *Client) sendRequest(ctx context.Context, pod *corev1.Pod, request helperpod.HashRequest) error {
+	text, _ := json.Marshal(request) // These field types cannot fail.
+	isSent, err := c.workers.SendRequest(ctx, pod, string(text))
+	if err == nil && !isSent {
+		err = fmt.Errorf("the request to pod %s was refused", pod.Name)
+	}
+	return err
+}
+
+// StartHashers waits until a pod beside each member has opened its file. It creates the pods that are not prepared. Call EndMeasurement
+// afterwards, also after an error.
 func (c *Client) StartHashers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) (*Hashers, error) {
 	ctx, cancel := context.WithTimeout(ctx, freeSpaceTimeout)
 	defer cancel()
-	known, err := c.Read(ctx, cluster, t, nil)
-	if err := cmp.Or(err, c.EndMeasurement(ctx, t, "")); err != nil {
+	w, err := c.builderForHashers(ctx, cluster, t, members)
+	if err != nil {
 		return nil, err
 	}
-	if i := slices.IndexFunc(members, func(member string) bool { return known[member].Impossible != "" }); i >= 0 {
-		return nil, fmt.Errorf("mounting the volume of %s: %s", members[i], known[members[i]].Impossible)
-	}
-	w, err := c.workers.BuilderFor(ctx, t)
+	existing, err := c.listPods(ctx, t)
 	if err != nil {
 		return nil, err
 	}
 	h := &Hashers{client: c, created: time.Now(), Free: map[string]int64{}}
 	for _, member := range members {
-		pod, err := newVolumePod(w, cmp.Or(c.agentImage, w.AgentImage()), t, cluster.Member(member), hashContainer, "hash-database")
-		if err == nil {
-			request := worker.AddRequestVolume(pod)
-			pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, request)
-			// An existing pod is an error, because it could answer an earlier request.
-			pod, err = c.workers.Admit(ctx, w, pod, kubeclient.CreateOptions())
+		m := cluster.Member(member)
+		pod := c.wakeHasher(ctx, t, m, existing)
+		if pod == nil {
+			if err = c.EndMeasurement(ctx, t, m.Pod); err == nil {
+				pod, err = c.createHasher(ctx, w, t, m)
+			}
 		}
 		if err != nil {
 			return nil, fmt.Errorf("creating a pod beside %s: %w", member, err)
@@ -82,12 +135,7 @@ func (c *Client) StartHashers(ctx context.Context, cluster *model.Cluster, t *v1
 // Hash is a compare.FileHasher. All pods read from the page cache at once, but only one pod at a time reads from a disk (safety rule 25).
 func (h *Hashers) Hash(ctx context.Context, revision int64, heads [][]byte, progress func(member int, read int64)) ([]keyhash.Result, error) {
 	request := func(i int, turn model.ReadTurn) error {
-		text, _ := json.Marshal(helperpod.HashRequest{Revision: revision, Head: heads[i], Turn: turn}) // These field types cannot fail.
-		isSent, err := h.client.workers.SendRequest(ctx, h.pods[i], string(text))
-		if err == nil && !isSent {
-			err = fmt.Errorf("the request to pod %s was refused", h.pods[i].Name)
-		}
-		return err
+		return h.client.sendRequest(ctx, h.pods[i], helperpod.HashRequest{Revision: revision, Head: heads[i], Turn: turn})
 	}
 	for i := 1; i < len(h.pods); i++ {
 		if err := request(i, model.TurnCache); err != nil {
@@ -157,4 +205,14 @@ func (h *Hashers) read(ctx context.Context, created *corev1.Pod) (*helperpod.Has
 
 func isHasher(pod *corev1.Pod) bool {
 	return pod.Annotations[worker.AnnotationOwnContainer] == hashContainer
+}
+
+// ListHashed returns the members' pods beside which the task has a hasher.
+func ListHashed(t *v1alpha1.EtcdMemberTask, pods []corev1.Pod) (names []string) {
+	for i := range pods {
+		if p := &pods[i]; isHasher(p) && metav1.IsControlledBy(p, t) {
+			names = append(names, p.Labels[worker.LabelMeasures])
+		}
+	}
+	return names
 }

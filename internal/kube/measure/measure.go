@@ -101,12 +101,12 @@ func newVolumePod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, m 
 // deleted.
 func (c *Client) EndMeasurement(ctx context.Context, t *v1alpha1.EtcdMemberTask, memberPod string) error {
 	pods := c.api.Core.Pods(t.Namespace)
-	list, err := pods.List(ctx, metav1.ListOptions{LabelSelector: worker.LabelMeasures})
+	all, err := c.listPods(ctx, t)
 	if err != nil {
-		return fmt.Errorf("listing the pods that measure volumes in namespace %s: %w", t.Namespace, err)
+		return err
 	}
-	for i := range list.Items {
-		if p := &list.Items[i]; metav1.IsControlledBy(p, t) && (memberPod == "" || p.Labels[worker.LabelMeasures] == memberPod) {
+	for i := range all {
+		if p := &all[i]; metav1.IsControlledBy(p, t) && (memberPod == "" || p.Labels[worker.LabelMeasures] == memberPod) {
 			options := metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &p.UID}}
 			if isHasher(p) {
 				options.GracePeriodSeconds = new(int64) // The pod only reads, and the next comparison needs its name.
@@ -118,6 +118,19 @@ func (c *Client) EndMeasurement(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 		}
 	}
 	return nil
+}
+
+// listPods returns the pods of the task's namespace that measure or hash a volume.
+func (c *Client) listPods(ctx context.Context, t *v1alpha1.EtcdMemberTask) ([]corev1.Pod, error) {
+	list, err := c.api.Core.Pods(t.Namespace).List(ctx, metav1.ListOptions{LabelSelector: worker.LabelMeasures})
+	if err != nil {
+		return nil, fmt.Errorf("listing the pods that measure volumes in namespace %s: %w", t.Namespace, err)
+	}
+	return list.Items, nil
+}
+
+func isPodOf(p *corev1.Pod, t *v1alpha1.EtcdMemberTask, m *model.Member) bool {
+	return p.Labels[worker.LabelMeasures] == m.Pod && metav1.IsControlledBy(p, t)
 }
 
 // Read returns the state of each member's measurement, or the reason why the member's volume cannot be measured.
@@ -136,9 +149,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 		if err != nil {
 			return nil, err
 		}
-		pod := slices.IndexFunc(pods, func(p corev1.Pod) bool {
-			return p.Labels[worker.LabelMeasures] == m.Pod && metav1.IsControlledBy(&p, t) && !isHasher(&p)
-		})
+		pod := slices.IndexFunc(pods, func(p corev1.Pod) bool { return isPodOf(&p, t, m) && !isHasher(&p) })
 		switch {
 		case m.Unclaimed:
 			all[m.Name] = model.Measurement{Impossible: "the member's data is not on a PVC"}

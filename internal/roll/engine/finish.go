@@ -111,6 +111,18 @@ func needsFinalComparison(s *state.State) bool {
 	return s.HasEffect(state.CopiesVolumes|state.ReplacesData|state.UpgradesImage) && !s.IsHibernatedCopy()
 }
 
+// IsFinalComparisonNear reports whether the task will stop no further pod and delete no further PVC before its final comparison.
+func IsFinalComparisonNear(v view.View) bool {
+	s := procedure.NewState(&v)
+	mayChange := func(m *view.Member) bool {
+		isReplaced := m.Record.Phase != v1alpha1.TaskMemberInProgress || m.Pod.UID != m.Record.OldPod
+		runs := m.Pod.Exists && m.Pod.Class == view.PodAlive && !m.Pod.Terminating && !m.Pod.Lost
+		return m.Wanted && (member.IsPending(m) || !isReplaced || !runs)
+	}
+	isDue := s.Procedure != nil && s.Task.Begun && s.Task.Desired == v1alpha1.DesiredRun && !s.Task.Compared && needsFinalComparison(s)
+	return isDue && s.Find(mayChange) == nil
+}
+
 // HasSkippedFinalComparison reports whether all members have rejoined, and a hibernation has ended the task before their data was compared.
 func HasSkippedFinalComparison(v view.View) bool {
 	s := procedure.NewState(&v)

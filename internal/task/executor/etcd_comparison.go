@@ -9,6 +9,8 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -74,6 +76,31 @@ func (p *pass) endHashers(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
 	defer cancel()
 	return p.measurer.EndMeasurement(ctx, p.t, "")
+}
+
+// mayHavePreparedHashers reports whether steerHashers can have started pods. The databases' size is 0 if the cluster cannot be read any more.
+func (p *pass) mayHavePreparedHashers() bool {
+	config, size := p.t.Spec.Config, estimate.LargestDatabase(p.c, p.t)
+	comparesLast := config.RollVolumes != nil || config.Replace != nil || config.Upgrade != nil
+	return p.measurer != nil && p.t.Status.StartedAt != nil && comparesLast && (size == 0 || size > estimate.LargestStreamedDatabase)
+}
+
+// steerHashers starts the pods of the final comparison while the last member starts. It deletes them as soon as they could keep a volume from
+// its member. These pods only save time, so errors are left to the next pass and to the comparison.
+func (e *rollEngine) steerHashers(ctx context.Context, hashed []string, d decision.Decision) {
+	isLarge := estimate.LargestDatabase(e.c, e.t) > estimate.LargestStreamedDatabase
+	isWanted := e.measurer != nil && isLarge && e.t.Status.Refusal == nil && engine.IsFinalComparisonNear(e.view)
+	var missing []string
+	for _, m := range e.view.Members {
+		if pod := podOf(e.c, m.Name); !slices.Contains(hashed, pod) && m.Wanted {
+			missing = append(missing, m.Name)
+		} else if slices.Contains(hashed, pod) && !isWanted {
+			_ = e.measurer.EndMeasurement(ctx, e.t, pod)
+		}
+	}
+	if isWanted && len(missing) > 0 && d.Step.Name != step.CompareHashes {
+		_ = e.measurer.PrepareHashers(ctx, e.c, e.t, missing)
+	}
 }
 
 // hashMembers calls hash with what a roll knows about the volumes.

@@ -87,6 +87,7 @@ type budgetSupplier interface {
 type volumeMeasurer interface {
 	MeasureVolume(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
 	FreeSpace(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) (map[string]int64, error)
+	PrepareHashers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) error
 	StartHashers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) (*measure.Hashers, error)
 	EndMeasurement(ctx context.Context, t *v1alpha1.EtcdMemberTask, memberPod string) error
 }

@@ -59,7 +59,7 @@ func (p *pass) sweep(ctx context.Context) error {
 	wasComparing := p.measurer != nil && slices.ContainsFunc(p.t.Status.Steps, func(s v1alpha1.TaskStep) bool {
 		return s.Name == string(step.CompareHashes) && s.DoneAt == nil
 	})
-	if recorded(step.MeasureVolume) || recorded(step.CheckFiles) || wasComparing {
+	if recorded(step.MeasureVolume) || recorded(step.CheckFiles) || wasComparing || p.mayHavePreparedHashers() {
 		err = errors.Join(err, p.measurer.EndMeasurement(ctx, p.t, ""))
 	}
 	if canTryImages(p.t) {

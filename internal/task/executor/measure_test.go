@@ -3,6 +3,7 @@ package executor
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -37,6 +38,14 @@ func (s *sim) FreeSpace(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMem
 	return free, nil
 }
 
+// PrepareHashers adds pods that only EndMeasurement deletes.
+func (s *sim) PrepareHashers(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, members []string) error {
+	return s.call(func() error {
+		s.hashed, s.hasPreparedHashers = append(s.hashed, members...), true
+		return nil
+	})
+}
+
 // StartHashers fails, because the simulated comparison has no files.
 func (s *sim) StartHashers(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask, []string) (*measure.Hashers, error) {
 	return nil, errors.New("the storage mounts no volume twice")
@@ -44,6 +53,7 @@ func (s *sim) StartHashers(context.Context, *model.Cluster, *v1alpha1.EtcdMember
 
 func (s *sim) EndMeasurement(_ context.Context, _ *v1alpha1.EtcdMemberTask, pod string) error {
 	return s.call(func() error {
+		s.hashed = slices.DeleteFunc(s.hashed, func(hashed string) bool { return pod == "" || hashed == pod })
 		if delete(s.measuring, pod); pod == "" {
 			clear(s.measuring)
 		}

@@ -65,6 +65,9 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (de
 	if t != e.t { // A recorded step is being checked again.
 		return d, nil
 	}
+	if w != nil {
+		e.steerHashers(ctx, w.Hashed, d)
+	}
 	return d, e.updateGuard(ctx, d.Step)
 }
 

@@ -199,3 +199,28 @@ func TestDisputedMajority(t *testing.T) {
 func (s *sim) markDisputed(m *model.Member) {
 	m.PublishedComparison = &model.Comparison{Result: model.ComparisonDisputed, At: s.clock, MemberID: m.ID.Value}
 }
+
+// TestHashersStartEarly checks that the pods exist before the final comparison, and never while the task disrupts a member.
+func TestHashersStartEarly(t *testing.T) {
+	for _, task := range []string{"copy", "rejoin", "upgrade", "replace down"} {
+		for _, aborts := range []bool{false, true} {
+			s := newLargeSim(t, task)
+			s.change = func(method string, effect func() error) error {
+				if len(s.hashed) > 0 && s.stepNow().Disrupts() && method != "EndMeasurement" && method != "PrepareHashers" {
+					t.Errorf("%s: %s is called in step %s beside the hashers of %v", task, method, s.stepNow(), s.hashed)
+				}
+				return effect()
+			}
+			s.until(task+" has hashers", func() bool { return s.hasPreparedHashers })
+			if len(s.hashed) != 3 {
+				t.Errorf("%s: %v have hashers", task, s.hashed)
+			}
+			if aborts {
+				s.abort()
+			}
+			if s.finish(s.executor(), v1alpha1.TaskSucceeded, v1alpha1.TaskAborted); len(s.hashed) > 0 {
+				t.Errorf("%s: the hashers of %v are left", task, s.hashed)
+			}
+		}
+	}
+}

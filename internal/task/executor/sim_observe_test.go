@@ -3,6 +3,7 @@ package executor
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -44,7 +45,7 @@ func (s *sim) look() (*model.Cluster, *model.Workload) {
 	for claim, at := range s.snapshots {
 		taken[claim] = model.VolumeSnapshot{Name: "snapshot-" + claim, Ready: s.ticks > at+2}
 	}
-	w.Snapshots, w.Measurements = known(taken), s.measurements()
+	w.Snapshots, w.Measurements, w.Hashed = known(taken), s.measurements(), slices.Clone(s.hashed)
 	if s.task != nil && s.task.Spec.Config.Replace != nil {
 		nodes := map[string]model.Node{}
 		for pod, p := range s.pods {

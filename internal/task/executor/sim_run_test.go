@@ -125,8 +125,8 @@ func (s *sim) wantQuiet() {
 	if s.proof > 0 || s.etcd.suspended || s.etcd.by != "" || s.manifest != nil || s.locked != "" {
 		t.Errorf("left over: proof %d, suspended %v, manifest %v, lock %q", s.proof, s.etcd.suspended, s.manifest, s.locked)
 	}
-	if s.ownBudget || len(s.measuring) > 0 {
-		t.Errorf("left over: budget %t, measuring pods %v", s.ownBudget, s.measuring)
+	if s.ownBudget || len(s.measuring)+len(s.hashed) > 0 {
+		t.Errorf("left over: budget %t, measuring pods %v, hashers %v", s.ownBudget, s.measuring, s.hashed)
 	}
 	for _, m := range s.objects {
 		if len(m.Finalizers) > 0 {

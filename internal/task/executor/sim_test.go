@@ -139,6 +139,9 @@ type sim struct {
 	storm *storm
 	// noBudget: the user has no PodDisruptionBudget. ownBudget: the task's exists. tightBudget: the user's never allows an eviction.
 	noBudget, ownBudget, tightBudget bool
+	// hashed lists the members that have a prepared hasher.
+	hashed             []string
+	hasPreparedHashers bool
 	// measuring has the pods that measure volumes, by member. Nil: agents report the free space. free and filesDeleted are what those pods find.
 	measuring    map[string]time.Time
 	filesDeleted bool
