@@ -12,7 +12,8 @@
 //   - The survey reads the data on each member's volumes, and records the result in the task's status.
 //   - A worker is a short-lived pod of the task. The sender is the member whose worker builds the new data and sends it to the other workers.
 //   - Reader and Maker are the workers of a member. The Reader surveys the old data, and reports the result as Found.
-//   - A Standby starts before the members stop, and waits for the request to become the Reader of the second survey.
+//   - A Standby starts before the members stop, and waits for the request to become the Reader of the second survey. In a return, a
+//     Standby also keeps the new volumes attached.
 //   - The Maker runs on the new volumes, and takes a Request at a time. It tries the volumes and the network before any member stops, and later
 //     builds the member's new data. The sender's Maker has the role source, and the others have the role target.
 //   - A draft is a copy of the source's database from before the stop. The build corrects the blocks that differ.

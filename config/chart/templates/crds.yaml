@@ -1439,7 +1439,8 @@ spec:
               allowDowntime:
                 description: |-
                   allowDowntime permits steps that make the cluster unavailable for a while, such as any roll of a single-member
-                  cluster.
+                  cluster. A restore from a file, a PVC or an archive may then stop a cluster that serves. Such a restore also needs allowDataLoss, and
+                  expires 5 minutes after asking for finish. If finish is set before the task asks, that time starts with the task's creation.
                 type: boolean
               clusterRef:
                 description: clusterRef names the cluster, in the task's namespace.

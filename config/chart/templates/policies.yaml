@@ -909,6 +909,18 @@ spec:
       + (variables.pod == '''' ? '''' : '' by name, because a wildcard does not count
       for a pod\''s token'') + ''; see ClusterRoles etcdmember-operator and etcdmember-restorer'''
     reason: Forbidden
+  - expression: 'request.operation == ''DELETE'' || !has(object.spec.config.restore)
+      || !object.spec.?allowDowntime.orValue(false) || oldObject != null && (oldObject.spec.?finish.orValue(false)
+      || !object.spec.?finish.orValue(false)) || (object.spec.clusterRef.kind == ''Etcd''
+      ? authorizer.group(''druid.gardener.cloud'').resource(''etcds'') : authorizer.group(''apps'').resource(''statefulsets'').subresource(''scale''))
+      .namespace(request.namespace).name(object.spec.clusterRef.name).check(''patch'').allowed()'
+    message: a restore with allowDowntime requires the verb patch on statefulsets/scale,
+      or on the Etcd
+    messageExpression: '''to create or confirm a restore with allowDowntime requires
+      the verb patch on '' + (object.spec.clusterRef.kind == ''Etcd'' ? ''etcds.druid.gardener.cloud''
+      : ''statefulsets/scale, which the role edit has'') + '', because the task stops
+      a cluster that serves'''
+    reason: Forbidden
   - expression: request.operation != 'CREATE' || !object.spec.config.?restore.?image.hasValue()
       && (!has(object.spec.config.upgrade) || object.spec.config.upgrade.?sameRepository.orValue(false))
       || variables.rights.check('anyImage').allowed()

@@ -106,7 +106,8 @@ func NextWithoutQuery(v *restore.View) *decision.Decision {
 	// The first step always needs the responses, so that a cluster with a quorum is refused before the task creates anything. The step that first stops
 	// the members needs the responses too. Once the gate is in place, that decision has been made, and a query would only delay the stop.
 	isEarlyTrial := len(v.Data) == 0 && d.Step.Name != restore.RemoveLostWorker
-	needsNoAnswers := v.Begun && !v.HasStoppedMembers() && slices.Contains(harmless, d.Reason) && !isEarlyTrial
+	statesGrowingLoss := v.StopsQuorum() && d.Reason == v1alpha1.TaskReasonFinishNotConfirmed
+	needsNoAnswers := v.Begun && !v.HasStoppedMembers() && slices.Contains(harmless, d.Reason) && !isEarlyTrial && !statesGrowingLoss
 	stopsTheRest := v.Set.Gated && (d.Step.Name == restore.StopMembers || d.Reason == v1alpha1.TaskReasonStopping)
 	if needsNoAnswers || stopsTheRest {
 		return d

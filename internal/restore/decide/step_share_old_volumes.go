@@ -36,6 +36,9 @@ func mayShare(v *restore.View, d *v1alpha1.RestoreData) bool {
 // prepareSurvey creates the Standby workers once. The Makers come first, because they need the quota more. The question does not
 // wait for this step.
 func prepareSurvey(v *restore.View) *decision.Decision {
+	if v.IsReturn() {
+		return keepNewVolumesAttached(v)
+	}
 	isPastQuestion := v.Asked || v.Confirmed
 	if v.HasPreparedSurvey || lacksMaker(v) || !isPastQuestion || datasource.IsExternal(v) {
 		return nil
@@ -53,6 +56,22 @@ func prepareSurvey(v *restore.View) *decision.Decision {
 		strings.Join(names, ", "))
 }
 
+// keepNewVolumesAttached creates the Standby workers of a return, which also mount the new volumes. Otherwise, a cloud would detach these
+// volumes while the user reads the question, and would attach them again during the outage. The sender's own pod keeps running.
+func keepNewVolumesAttached(v *restore.View) *decision.Decision {
+	var names []string
+	for _, m := range v.Members {
+		d := restore.DataOf(v.Data, m.Name)
+		if m.Maker.Work == restore.Build && !m.Maker.IsSender && d != nil && d.Node == m.Maker.Node && mayShare(v, d) {
+			names = append(names, m.Name)
+		}
+	}
+	if v.HasPreparedSurvey || len(names) == 0 {
+		return nil
+	}
+	return restore.ActWithArgument(restore.PrepareSurvey, strings.Join(names, ","), "keep the new volumes of %s attached", strings.Join(names, ", "))
+}
+
 // releaseOldVolumes ends all of these mounts before the stop, as soon as one of them fails or is in the way.
 func releaseOldVolumes(v *restore.View) *decision.Decision {
 	mustGo := func(w restore.Worker, owner *restore.Member) bool {
@@ -61,7 +80,8 @@ func releaseOldVolumes(v *restore.View) *decision.Decision {
 		}
 		isNeededElsewhere := owner.Pod.Exists && w.Node != "" && owner.Pod.Node != w.Node
 		hasFailed := w.IsMountRefused || owner.Reader.IsMountRefused || w.CannotStart
-		return isNeededElsewhere || hasFailed || v.Now.Sub(w.Created) > oldMountTimeout
+		isOverdue := v.Now.Sub(w.Created) > oldMountTimeout && !v.StopsQuorum() // The confirmation of such a task expires.
+		return isNeededElsewhere || hasFailed || isOverdue
 	}
 	for _, m := range v.All() {
 		if mustGo(m.Standby, &m) || mustGo(m.Maker, v.FindMember(m.Maker.OldVolumesOf)) {

@@ -51,6 +51,20 @@ func PodsToStopLater(v *restore.View) (pods []string) {
 	return pods
 }
 
+// PodsToGuard returns the pods that the StatefulSet controller must not delete. The task stops the pods of a serving cluster itself, because a
+// kubelet does not shorten the grace period of an earlier deletion.
+func PodsToGuard(v *restore.View) (pods []string) {
+	if later := PodsToStopLater(v); later != nil || !v.StopsQuorum() {
+		return later
+	}
+	for _, m := range v.All() {
+		if m.Pod.IsScheduled() && !m.Pod.Deleting && !m.Pod.Lost {
+			pods = append(pods, m.NameOfPod())
+		}
+	}
+	return pods
+}
+
 // stopAgain returns the step for a StatefulSet that lacks the scheduling gate. Either the StatefulSet was replaced, or the controller crashed before
 // it added the gate.
 func stopAgain(setUID string) *decision.Decision {

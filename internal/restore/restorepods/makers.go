@@ -134,10 +134,10 @@ func (r *objects) newMaker(role string, request restore.Request) (*corev1.Pod, e
 		Name: restore.PodUIDVariable, ValueFrom: &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{FieldPath: "metadata.uid"}},
 	})
 	// A build may need a member's resources. A trial must fit beside the members, and so must any pod of a task that lets the members serve.
-	switch spec := r.t.Spec; {
+	switch {
 	case request.Work != restore.Build:
 		pod.Annotations[annotationSmall] = "true"
-	case !restore.IsTrue(spec.AllowDowntime) && !restore.IsTrue(spec.Config.Restore.VerifyOnly):
+	case !r.isReturn() && !restore.IsTrue(r.t.Spec.Config.Restore.VerifyOnly):
 		work.Resources = *r.builder.Etcd.Resources.DeepCopy()
 	}
 	worker.AddReadinessProbe(pod)

@@ -137,6 +137,11 @@ func (c *Client) readObjects(ctx context.Context, cluster *model.Cluster, t *v1a
 	return r, c.readNodes(ctx, r)
 }
 
+// isReturn is restore.View.IsReturn for the task.
+func (r *objects) isReturn() bool {
+	return restore.IsTrue(r.t.Spec.AllowDowntime) && restore.AllowsReturn(*r.t.Spec.Config.Restore)
+}
+
 // templates returns the templates of the members' PVCs.
 func (r *objects) templates() []corev1.PersistentVolumeClaim {
 	if r.set == nil {

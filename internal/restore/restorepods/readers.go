@@ -38,6 +38,10 @@ func (c *Client) PrepareSurvey(ctx context.Context, cluster *model.Cluster, t *v
 			pod.Spec.Containers[0].Env = append(pod.Spec.Containers[0].Env, corev1.EnvVar{Name: restore.RequestVariable, Value: file})
 			worker.RunOn(pod, r.dataNode(members[i]))
 			worker.PreemptNone(pod)
+			if r.isReturn() {
+				r.mountNew(pod, members[i])
+				protectSELinuxLabels(pod, r.member(members[i]).Pod)
+			}
 		})
 	}
 	return err

@@ -27,8 +27,8 @@ import (
 const gatesPath = "/spec/template/spec/schedulingGates"
 
 // StopMembers scales a StatefulSet to zero, and adds a scheduling gate so that no member starts after a scale-up. The members' volumes are
-// retained first, because the data must survive whatever happens to the PVCs.
-func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error {
+// retained first, because the data must survive whatever happens to the PVCs. The pods in later keep running until another call.
+func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string, later []string) error {
 	r, err := c.readObjects(ctx, cluster, t)
 	if err != nil {
 		return err
@@ -46,13 +46,10 @@ func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1a
 			}
 		}
 	}
-	// Members without data must stop first. A running member with data rejects their bootstrap. Without that member, the empty members could form
-	// their own cluster and acknowledge writes. GuardedPods lists the pods with data while an empty member runs (decide.PodsToStopLater). An
-	// admission policy keeps the StatefulSet controller from deleting those pods, and a later call stops them.
-	later := ptr.Deref(t.Status.Workload, v1alpha1.TaskWorkload{}).GuardedPods
-	// The policy sees the list only after a short delay. A missing policy must not prevent the restore, so the error is ignored.
-	if len(later) > 0 {
-		_ = statefulset.AwaitGuard(ctx, c.api.Dynamic, t.Namespace, later[0], true) // Without the policy, the empty members are still deleted first.
+	// An admission policy keeps the StatefulSet controller from deleting the guarded pods, but sees their list only after a short delay. A missing
+	// policy must not prevent the restore, so the error is ignored. The empty members are then still deleted first.
+	if guarded := ptr.Deref(t.Status.Workload, v1alpha1.TaskWorkload{}).GuardedPods; len(guarded) > 0 {
+		_ = statefulset.AwaitGuard(ctx, c.api.Dynamic, t.Namespace, guarded[0], true)
 	}
 	// Empty members have nothing to save, and their start scripts often outlive SIGTERM.
 	empty := func(member string) bool {
@@ -76,16 +73,17 @@ func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1a
 	return c.stopPods(ctx, r, func(member string) bool { return stopsNow(member) && !r.isIdle(member) }, nil)
 }
 
-// idleGraceSeconds is the grace period of a member without a leader. etcd would wait up to 7 seconds for requests that cannot succeed. Acknowledged
-// writes are in the synced WAL.
+// idleGraceSeconds is the grace period of a member without a leader, or whose peers stop at the same time. etcd would wait up to 7 seconds for
+// requests, or for a new leader, in vain. Acknowledged writes are in the synced WAL.
 const idleGraceSeconds = 2
 
-// isIdle reports whether a member's pod has nothing to finish: the member has not served, and the pod has neither a sidecar nor a stop hook.
+// isIdle reports whether a member's pod has nothing to finish. The member has not served, or its last writes are given up in a return. The pod
+// also has neither a sidecar nor a stop hook.
 func (r *objects) isIdle(member string) bool {
 	pod, surveyed := r.pod(r.podName(member)), restore.DataOf(ptr.Deref(r.t.Status.Restore, v1alpha1.TaskRestore{}).Data, member)
 	m := r.cluster.Member(member)
 	serves := m != nil && m.Live.Value.Serves
-	if pod == nil || surveyed == nil || restore.IsTrue(surveyed.Served) || serves {
+	if pod == nil || surveyed == nil || ((restore.IsTrue(surveyed.Served) || serves) && !r.isReturn()) {
 		return false
 	}
 	hasSidecar := len(pod.Spec.Containers) != 1 || slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.RestartPolicy != nil })

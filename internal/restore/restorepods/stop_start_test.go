@@ -42,7 +42,7 @@ func TestStopRetainsSurplusVolumes(t *testing.T) {
 	})
 	task := &v1alpha1.EtcdMemberTask{}
 	task.Namespace, task.UID, task.Spec.Members = "ns", "task", []v1alpha1.TaskMember{{Name: "main-1"}}
-	err := New(clients, "agent").StopMembers(t.Context(), &model.Cluster{Key: model.Key{Name: "main"}}, task, "set-uid")
+	err := New(clients, "agent").StopMembers(t.Context(), &model.Cluster{Key: model.Key{Name: "main"}}, task, "set-uid", nil)
 	if want := []string{"pv-main-1", "pv-main-2", "main"}; err != nil || !slices.Equal(patched, want) {
 		t.Errorf("patched %v, want %v: %v", patched, want, err)
 	}

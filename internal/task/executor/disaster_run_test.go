@@ -239,7 +239,7 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 			return out
 		case step.Name == restore.StopMembers && datasource.IsExternal(&e.view) && choice.Choose(&e.view).Open == nil, step.Name == restore.RecordVolumes:
 			return out
-		case step.Name == restore.CheckEmptyVolumes:
+		case step.Name == restore.CheckEmptyVolumes, step.Name == restore.PrepareSurvey:
 			t.Status.Steps = append(t.Status.Steps, v1alpha1.TaskStep{Name: string(step.Name), RecordedAt: v1alpha1.MicroTime{Time: time.Unix(1, 0)}})
 		case step.Name == restore.RebuildTargets:
 			each("", func(m *restore.Member) {

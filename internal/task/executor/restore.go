@@ -28,7 +28,7 @@ type restorer interface {
 	SurveyData(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) error
 	PrepareSurvey(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) error
 	ReadBackup(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, announced model.Snapshot) error
-	StopMembers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error
+	StopMembers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string, later []string) error
 	StartMembers(ctx context.Context, c *model.Cluster, setUID string, replicas int) error
 	RequestSender(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, request restore.Request) error
 	RequestTargets(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, requests []restore.Request) error

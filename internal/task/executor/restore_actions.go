@@ -139,11 +139,11 @@ func (e *restoreEngine) stopMembers(ctx context.Context, step step.Step) error {
 		e.recordFences()
 	}
 	// The admission policy etcdmember-rollouts prevents the StatefulSet controller from deleting these pods.
-	e.t.Status.Workload.GuardedPods = decide.PodsToStopLater(&e.view)
+	e.t.Status.Workload.GuardedPods = decide.PodsToGuard(&e.view)
 	if err := e.saveStep(ctx, step); err != nil {
 		return err
 	}
-	return e.restorer.StopMembers(ctx, e.c, e.t, step.UID)
+	return e.restorer.StopMembers(ctx, e.c, e.t, step.UID, decide.PodsToStopLater(&e.view))
 }
 
 func (e *restoreEngine) readAsOwner(ctx context.Context, step step.Step) (err error) {

@@ -25,6 +25,9 @@ import (
 
 // This file has the checks that a restore makes before stopping the members (safety rule 13), and after starting them (safety rule 12).
 
+// firstMountRetry is how long the warnings about a new pod are ignored. A kubelet can be denied a PVC that was just created, and tries again.
+const firstMountRetry = 20 * time.Second
+
 // liveStateOf returns a member's response. If the member does not respond, the result has the likely reason from the pod's status.
 func liveStateOf(m *model.Member, objects *restore.Objects, now time.Time) restore.Live {
 	live, pod := m.Live.Value, m.PodState.Value
@@ -39,7 +42,10 @@ func liveStateOf(m *model.Member, objects *restore.Objects, now time.Time) resto
 	}
 	slices.Sort(l.Listed)
 	if pod.Phase == "Pending" {
-		l.Stuck = cmp.Or(l.Stuck, pod.Message, pod.Trouble.Message)
+		l.Stuck = cmp.Or(l.Stuck, pod.Message)
+	}
+	if pod.Phase == "Pending" && now.Sub(pod.Created) > firstMountRetry {
+		l.Stuck = cmp.Or(l.Stuck, pod.Trouble.Message)
 	}
 	switch unreached := live.Err != "" && live.Endpoint != "" && !live.Reached; {
 	case l.Answers:

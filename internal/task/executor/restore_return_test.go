@@ -64,6 +64,9 @@ func TestReturnAsksWhenBuilt(t *testing.T) {
 	if r := s.restore; !r.servesOldData() || !r.built["main-0"] || !r.built["main-1"] || !r.built["main-2"] {
 		t.Fatalf("the task asks when the data of %v is built", r.built)
 	}
+	if r := s.restore; !r.member("main-1").Standby.Exists || !r.member("main-2").Standby.Exists {
+		t.Error("no pod keeps the new volumes attached during the question")
+	}
 	if others := s.task.Status.Restore.Choices; len(others) > 0 || !strings.Contains(s.task.Status.Message, "gives up all writes until the stop") {
 		t.Errorf("the question offers %+v, and is: %s", others, s.task.Status.Message)
 	}
@@ -74,6 +77,10 @@ func TestReturnAsksWhenBuilt(t *testing.T) {
 			t.Errorf("the task calls %s after the confirmation", method)
 		}
 		return effect()
+	}
+	s.until("the members are stopped", func() bool { return s.restore.Set.Gated })
+	if guarded := s.task.Status.Workload.GuardedPods; len(guarded) != 3 {
+		t.Errorf("the StatefulSet controller may delete all pods except %v, with their full grace period", guarded)
 	}
 	s.run(simLimit)
 	s.wantRestored()

@@ -265,7 +265,7 @@ func (r *simRestore) ReadBackup(context.Context, *model.Cluster, *v1alpha1.EtcdM
 	return r.s.call(func() error { r.BackupReader = r.ended(restore.Found{Sound: true, Revision: 1}); return nil })
 }
 
-func (r *simRestore) StopMembers(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask, string) error {
+func (r *simRestore) StopMembers(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask, string, []string) error {
 	r.s.has(safety.StopsMember)
 	return r.s.call(func() error {
 		if r.hasClients && r.servesOldData() {

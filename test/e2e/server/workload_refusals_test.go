@@ -67,7 +67,7 @@ func testAppliedAfterTasks(t *testing.T, w *workloads) {
 	apply("slow", "fast", "3Gi", "25Gi")
 
 	w.task.Spec.Config = v1alpha1.TaskConfig{Restore: &v1alpha1.Restore{Source: v1alpha1.RestoreFromSurvivor}}
-	e2e.NoError(t, w.clients.Restore.StopMembers(ctx, w.cluster, w.task, uid))
+	e2e.NoError(t, w.clients.Restore.StopMembers(ctx, w.cluster, w.task, uid, nil))
 	e2e.NoError(t, w.clients.Restore.StartMembers(ctx, w.cluster, uid, 3))
 	apply("slow", "fast", "3Gi", "25Gi", "replicas: 3", "replicas: 5")
 
