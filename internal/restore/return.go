@@ -1,9 +1,11 @@
 package restore
 
 import (
+	"slices"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // A return replaces the data of a cluster that may still serve (safety.RuleNoAutomaticRepair). The source does not depend on the members, so the
@@ -31,4 +33,11 @@ func (v *View) AsReturn() *View {
 	advised := *v
 	advised.AllowDowntime, advised.Request.AllowDataLoss = true, new(true)
 	return &advised
+}
+
+// IsOutagePending reports whether a recorded stop has not taken effect yet. The pods of a quorum still run, and the task can bring the StatefulSet
+// back to its replicas.
+func (v *View) IsOutagePending() bool {
+	running := slices.DeleteFunc(slices.Clone(v.Members), func(m Member) bool { return !m.Pod.IsScheduled() || m.Pod.Deleting })
+	return len(running) >= model.Quorum(len(v.Members)) && (v.Set.Gated || v.Set.Replicas > 0)
 }

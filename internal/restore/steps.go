@@ -40,7 +40,7 @@ const (
 	PrepareSurvey step.Name = "PrepareSurvey"
 	// RemoveMakers deletes the Makers of the members in the step's argument, so that other pods can take their place.
 	RemoveMakers step.Name = "RemoveMakers"
-	// ReleaseOldVolumes deletes the workers that keep old volumes mounted before the stop. The sender's replacement does without those volumes.
+	// ReleaseOldVolumes deletes the workers that only keep volumes mounted. The sender's replacement does without those volumes.
 	ReleaseOldVolumes step.Name = "ReleaseOldVolumes"
 	// RequestReport tells the sender's Maker to report without its log.
 	RequestReport step.Name = "RequestReport"

@@ -23,15 +23,15 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestReturnKeepsServing$'}
 - rule: 21
   description: a repeated stop accepts an old confirmation
-  file: internal/restore/restorecheck/preconditions.go
-  old: 'checkNoWritesSinceSurvey, whileServing.Check}'
-  new: 'checkNoWritesSinceSurvey}'
+  file: internal/restore/decide/phase_rebuilding.go
+  old: 'd != nil && v.IsOutagePending() {'
+  new: 'false {'
   tests:
   - {package: ./internal/task/executor, run: '^TestReturnKeepsServing$'}
 - rule: 21
   description: the consent of a return lacks the later snapshots
   file: internal/restore/choice/consent.go
-  old: '(c.view.StopsQuorum() || o.Revision > c.Source.Revision)'
+  old: '(c.view.IsReturn() || o.Revision > c.Source.Revision)'
   new: 'o.Revision > c.Source.Revision'
   tests:
   - {package: ./internal/task/executor, run: '^TestReturnCoversBackupsUntilStop$'}

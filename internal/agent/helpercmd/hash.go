@@ -36,7 +36,8 @@ func newHashCommand() *cobra.Command {
 			defer cancel()
 			if os.Getenv(helperpod.EnvHashLater) != "" {
 				if _, err := awaitHashRequest(ctx, helperpod.Inbox(args[1]), func(r helperpod.HashRequest) bool { return r.Turn != "" }); err != nil {
-					return err
+					fmt.Fprintln(c.ErrOrStderr(), "the comparison has not begun in time, and will start another pod:", err)
+					return nil
 				}
 			}
 			free, err := disk.FreeSpace(args[0])

@@ -42,10 +42,10 @@ func (c Choice) leavesOut(o history.Copy) bool {
 	return slices.ContainsFunc(c.LeftOut, func(left loss.Omission) bool { return left.Copy.ID == o.ID })
 }
 
-// mayGetAhead reports whether a backup can turn out to be ahead of the source. The backups of a serving cluster still receive writes. A source
+// mayGetAhead reports whether a backup can turn out to be ahead of the source. During a return, the backups can still receive writes. A source
 // may also reach the revision of a backup only if its unapplied entries are writes.
 func (c Choice) mayGetAhead(o history.Copy) bool {
-	return o.IsBackup() && (c.view.StopsQuorum() || o.Revision > c.Source.Revision)
+	return o.IsBackup() && (c.view.IsReturn() || o.Revision > c.Source.Revision)
 }
 
 // Unaccepted returns the omissions that the user has not accepted.

@@ -19,6 +19,9 @@ func decideRebuilding(v *restore.View) *decision.Decision {
 	if v.Desired == v1alpha1.DesiredPaused {
 		return awaitResume(v, "paused; the members are stopped")
 	}
+	if d := restorecheck.WhileServing.Check(v); d != nil && v.IsOutagePending() {
+		return d
+	}
 	// The gate is missing after a crash, or if a tool has replaced the StatefulSet. Members may have run meanwhile.
 	if !v.Set.Gated {
 		return cmp.Or(restorecheck.BeforeStoppingAgain.Check(v), stopAgain(v.Set.UID))
@@ -85,6 +88,8 @@ func buildData(v *restore.View) *decision.Decision {
 	for _, m := range v.Members {
 		switch w := m.Maker; {
 		case m.Name == sender.Name || w.Done:
+		case !w.Exists && v.IsReturn() && m.Standby.Exists && !m.Standby.Ending: // The next Maker may run on another node.
+			return restore.Act(restore.ReleaseOldVolumes, "", "", "delete the pods that keep the new volumes attached")
 		case !w.Exists:
 			missing = append(missing, m.Name)
 		case !w.Ending && (w.Work != restore.Build || w.Sender != sender.Maker.Address):

@@ -32,15 +32,15 @@ var (
 	// BeforeSurvey establishes that the cluster needs a restore, and that no member can run unnoticed.
 	BeforeSurvey = List{
 		checkQuorumLost,
-		whileServing.Check,
+		WhileServing.Check,
 		checkStartKeepsData,
 		checkAccess,
 		checkFenced,
 		checkFencedMembersSilent,
 		checkWorkersCanStart,
 	}
-	// whileServing applies to a return whose cluster serves.
-	whileServing = List{checkWritesGivenUp, checkConfirmationCurrent, checkRevisionAhead, checkServingMembersComeBack}
+	// WhileServing applies to a return whose cluster serves, until the outage has begun.
+	WhileServing = List{checkWritesGivenUp, checkConfirmationCurrent, checkRevisionAhead, checkServingMembersComeBack}
 	// BeforeTryingEarly applies to the Makers that start during the survey. A failed check only postpones those Makers.
 	BeforeTryingEarly = List{checkDirectoriesKnown, checkNewVolumes, checkLimits}
 	// BeforeChoosing applies when the data of the members and of the archives is known.
@@ -80,7 +80,7 @@ var byEffect = []struct {
 // These preconditions apply in phase Rebuilding.
 var (
 	// BeforeStoppingAgain applies if the StatefulSet lacks the scheduling gate.
-	BeforeStoppingAgain = List{checkNoWritesSinceSurvey, whileServing.Check}
+	BeforeStoppingAgain = List{checkNoWritesSinceSurvey}
 	// WhileRebuilding applies to every other step of the phase.
 	WhileRebuilding = List{checkClaimsReplaceable, checkFencedMembersSilent, checkFenced}
 	// AfterSecondSurvey applies if the source is a member's data. The restore must not lose more than the user has confirmed.

@@ -27,10 +27,8 @@ const (
 // checkQuorumLost refuses to restore a cluster that serves, unless the cluster is split, or the user has requested a return.
 func checkQuorumLost(v *restore.View) *decision.Decision {
 	i := slices.IndexFunc(v.All(), func(m restore.Member) bool { return v.HasServed(m.Name) })
-	// After an abort, a member whose PVC was being deleted would start without its data.
-	mayReturn := restore.AllowsReturn(v.Request) && !v.IsArchiveRefused() && statement.AdviseRetainingVolumes(v) == ""
 	switch {
-	case i < 0, mayReturn && v.AllowDowntime:
+	case i < 0, v.IsReturn() && !v.IsArchiveRefused():
 		return nil
 	case len(v.Data) == 0 && mayBeSplit(v):
 		return nil // The survey will show whether the cluster is split.
@@ -41,7 +39,7 @@ func checkQuorumLost(v *restore.View) *decision.Decision {
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
 			"the cluster has a quorum: %s serves. Do not stop the members, because %s. To list the archives, run %s",
 			v.All()[i].Name, v.Archive, advice.Plugin("archive list").In(v.Cluster.Namespace).Quoted())
-	case mayReturn:
+	case restore.AllowsReturn(v.Request) && statement.AdviseRetainingVolumes(v) == "":
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
 			"the cluster has a quorum: %s serves. To replace the cluster's data with %s, %s", v.All()[i].Name, datasource.Name(v), adviseReturn(v))
 	case v.Request.Source != v1alpha1.RestoreFromSurvivor:

@@ -1,9 +1,11 @@
 package restorecheck
 
 import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
@@ -51,10 +53,15 @@ func checkRevisionAhead(v *restore.View) *decision.Decision {
 		seen, made.Revision)
 }
 
-// checkServingMembersComeBack is an early checkMembersComeBack. It also applies if the stop is repeated, because no outage may have begun yet.
+// checkServingMembersComeBack requires that an abort can start all members again with their data.
 func checkServingMembersComeBack(v *restore.View) *decision.Decision {
 	if !v.StopsQuorum() {
 		return nil
+	}
+	if retain := statement.AdviseRetainingVolumes(v); retain != "" {
+		return restore.Refuse(safety.RuleMemberComesBack, v1alpha1.TaskReasonClaimTerminating,
+			"a member's PVC is being deleted, and disappears when the pod ends. Do not delete any pod. First %s. Then follow %s",
+			retain, advice.Plugin("explain ClaimTerminating").Quoted())
 	}
 	return checkMembersComeBack(v)
 }

@@ -84,7 +84,7 @@ func walkedTasks() map[string]func(testing.TB) *sim {
 		}
 	}
 	all["restore"], all["ordered restore"], all["start with the old data"] = newRestoreSim, newOrderedRestoreSim, newStartSim
-	all["restore of stopped members"], all["return"] = newIdleSim, newReturnSim
+	all["restore of stopped members"], all["return"], all["rehearsal"] = newIdleSim, newReturnSim, newRehearsalSim
 	all["restore from a backup, with small pods and without logs"] = func(t testing.TB) *sim {
 		s := newRestoreSim(t)
 		s.restore.hasSmallTrial, s.restore.hasNoLogs = true, true

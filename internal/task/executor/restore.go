@@ -1,6 +1,7 @@
 package executor
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -369,7 +370,9 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		v.Published, v.PublishedAt = announced.Revision, announced.Time
 	}
 	if v.VolumesRecorded && st.Restore != nil && len(st.Steps) > 0 {
-		v.BackedUp, v.LastStep = c.Backups.Value.Full.Revision > st.Restore.PublishedRevision, st.Steps[len(st.Steps)-1].RecordedAt.Time
+		// During a return, the old cluster's backup gets ahead of the published revision.
+		first := cmp.Or(v.Made, &v1alpha1.RestoreMade{Revision: st.Restore.PublishedRevision + 1}).Revision
+		v.BackedUp, v.LastStep = c.Backups.Value.Full.Revision >= first, st.Steps[len(st.Steps)-1].RecordedAt.Time
 		v.StatusLags = v.Druid && isStatusLagging(c)
 	}
 	return v

@@ -125,7 +125,7 @@ func TestReturnKeepsServing(t *testing.T) {
 			func(s *sim) { s.task.Spec.Config.Restore.Source = v1alpha1.RestoreFromBackup }, v1alpha1.TaskReasonQuorumHolds, "hibernate the cluster", false,
 		},
 		"a PVC is being deleted": {
-			confirmAfter(func(s *sim) { s.restore.member("main-1").Claims[0].Terminating = true }), v1alpha1.TaskReasonQuorumHolds, "retain the volume", true,
+			confirmAfter(func(s *sim) { s.restore.member("main-1").Claims[0].Terminating = true }), v1alpha1.TaskReasonClaimTerminating, "retain the volume", true,
 		},
 		"a hook":                 {addHook, v1alpha1.TaskReasonPreStopHook, "removes the member", false},
 		"a hook after the build": {confirmAfter(addHook), v1alpha1.TaskReasonPreStopHook, "removes the member", true},
@@ -159,6 +159,51 @@ func TestReturnKeepsServing(t *testing.T) {
 				t.Errorf("the StatefulSet has generation %d, and the data of %v was built", s.restore.Set.Generation, s.restore.built)
 			}
 		})
+	}
+}
+
+// TestReturnAfterLongPause lets an hour pass right after the StatefulSet has got its gate.
+func TestReturnAfterLongPause(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(r *simRestore, pods []restore.Pod)
+		want   v1alpha1.TaskPhase
+	}{
+		"a tool removes the gate": {func(r *simRestore, _ []restore.Pod) { r.Set.Gated = false }, v1alpha1.TaskSucceeded},
+		"no pod was deleted yet": {func(r *simRestore, pods []restore.Pod) {
+			r.each(func(m *restore.Member) { m.Pod = pods[ordinalOf(m.Name)] })
+		}, v1alpha1.TaskFailed},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newReturnSim(t)
+			var pods []restore.Pod
+			s.restore.each(func(m *restore.Member) { pods = append(pods, m.Pod) })
+			s.until("the gate is set", func() bool { return s.restore.Set.Gated })
+			c.change(s.restore, pods)
+			s.clock = s.clock.Add(time.Hour)
+			if s.run(simLimit, c.want); c.want == v1alpha1.TaskFailed {
+				s.wantServingOldData()
+			}
+		})
+	}
+}
+
+// TestReturnNeedsNewBackup has a full snapshot of the old cluster, from after the build.
+func TestReturnNeedsNewBackup(t *testing.T) {
+	s := newReturnSim(t)
+	s.restore.keepsOldBackup = true
+	if s.run(simLimit); !strings.Contains(s.task.Status.Message, "has no backup yet") {
+		t.Error(s.task.Status.Message)
+	}
+}
+
+// TestReturnReplacesLostMaker checks that no waiting pod keeps a new volume from the next Maker.
+func TestReturnReplacesLostMaker(t *testing.T) {
+	s := newReturnSim(t)
+	s.untilAsked()
+	m := s.restore.member("main-1")
+	m.Maker = restore.Worker{}
+	if s.until("the Maker is replaced", func() bool { return m.Maker.Exists }); m.Standby.Exists {
+		t.Error("the Standby still has the new volume")
 	}
 }
 

@@ -55,6 +55,8 @@ type simRestore struct {
 	// hasClients is true if each tick adds a write while a quorum serves the old data. writes counts them.
 	hasClients bool
 	writes     int64
+	// keepsOldBackup is true if the last full snapshot has all these writes.
+	keepsOldBackup bool
 	// unfinished is the StatefulSet's annotation that names an unfinished restore.
 	unfinished string
 	// onStoppedRead changes the pod that reads a member's data after the members were stopped. It may be nil.
@@ -192,6 +194,9 @@ func (r *simRestore) cluster(context.Context, model.Key) (*model.Cluster, error)
 			c.Backups.Value.Full.Revision = restoredRevision
 		}
 	})
+	if r.keepsOldBackup {
+		c.Backups.Value.Full.Revision = simRevision + r.writes
+	}
 	if r.hasClients {
 		c.Backups.Value.Delta = model.Snapshot{Revision: simRevision + r.writes, Time: r.s.clock}
 	}
@@ -321,7 +326,7 @@ func (r *simRestore) RequestSender(_ context.Context, _ *model.Cluster, _ *v1alp
 		if w.IsMute = r.hasNoLogs && w.Work == restore.Build && !request.ExitsToReport; w.Made.Digest != "" && !w.IsMute {
 			w.Made.Source, w.Made.Keys, r.built[request.Job.Member.Name] = true, restoredKeys, true
 			if r.hasClients { // The snapshot is current until the first write.
-				w.Made.From.Revision = simRevision
+				w.Made.From.Revision, w.Made.Rehearsed = simRevision, request.Job.Rehearse
 			}
 		}
 		return nil

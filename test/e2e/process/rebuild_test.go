@@ -377,6 +377,9 @@ func TestSurveyLocked(t *testing.T) {
 	must(t, os.Rename(m.paths.Data, filepath.Join(root, "data")))
 	db := e2e.MustGet[*bbolt.DB](t)(bbolt.Open(filepath.Join(root, "data", "member", "snap", "db"), 0, nil))
 	defer db.Close()
+	if found := rebuild.Survey(t.Context(), root, restore.Job{Responds: true}); !found.InUse || len(found.IDs) == 0 || found.Entries == "" {
+		t.Errorf("without a check of the pages: %+v", found)
+	}
 	if found := rebuild.Survey(t.Context(), root, restore.Job{}); !found.InUse || found.Revision != 3 {
 		t.Errorf("sound: %+v", found)
 	}
