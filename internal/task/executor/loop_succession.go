@@ -11,6 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -185,6 +186,8 @@ func (p *pass) archiveRecord(a v1alpha1.TaskArchive) v1alpha1.ArchiveRecord {
 		r.NoSuccessor = v1alpha1.ArchiveLeftOut
 	case st.Restore != nil && a.Member != st.Restore.Source: // The data is not proven equal, so the volume may have the only good copy of a value (rule 22).
 		r.NoSuccessor = v1alpha1.ArchiveNotVerified
+	case st.Restore != nil && hasGivenUpAncestor(st.Restore, a.Location):
+		r.NoSuccessor = v1alpha1.ArchiveNotVerified
 	case st.Restore != nil:
 		r.Successor, r.RestoredClusterID, r.RestoredRevision = next, st.Restore.Made.ClusterID, st.Restore.Made.Revision
 	case p.isCopied(m) && !hasSkippedComparison(st) && !isOverwrittenUncompared(m, st), safety.Continued(m, st):
@@ -195,4 +198,13 @@ func (p *pass) archiveRecord(a v1alpha1.TaskArchive) v1alpha1.ArchiveRecord {
 		r.NoSuccessor = v1alpha1.ArchiveNotVerified
 	}
 	return r
+}
+
+// hasGivenUpAncestor reports whether a restore needed consent for an archive whose records lead to a volume. That volume may have been erased
+// in the meantime, so the records must not lead any further.
+func hasGivenUpAncestor(r *v1alpha1.TaskRestore, volume string) bool {
+	return r.Consent != nil && slices.ContainsFunc(r.Archives, func(a v1alpha1.RestoreArchive) bool {
+		isAncestor := a.ContinuedBy != nil && slices.Contains(a.ContinuedBy.Volumes, volume)
+		return isAncestor && slices.Contains(r.Consent.GivenUp, datasource.ArchiveID(a.Name, restore.IsTrue(a.VolumeSnapshot)))
+	})
 }

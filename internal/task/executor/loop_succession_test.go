@@ -115,8 +115,12 @@ func TestUnusedVolumesBecomeArchives(t *testing.T) {
 func TestSuccessorOfRestore(t *testing.T) {
 	type status = v1alpha1.TaskRestore
 	for name, change := range map[string]func(*status){
-		"the source":                func(r *status) { r.Source = "main-1" },
-		"not compared":              func(*status) {},
+		"the source":   func(r *status) { r.Source = "main-1" },
+		"not compared": func(*status) {},
+		"an erased source": func(r *status) {
+			r.Source, r.Consent = "main-1", &v1alpha1.RestoreConsent{GivenUp: []string{"pv/older"}}
+			r.Archives = []v1alpha1.RestoreArchive{{Name: "older", ContinuedBy: &v1alpha1.RestoreDescendants{Volumes: []string{"old"}}}}
+		},
 		"from an archive or a file": func(r *status) { r.Source = "" },
 		"from the backup":           func(r *status) { r.FromBackup = new(true) },
 		"a longer log":              func(r *status) { r.Data[1].Index, r.Data[1].Unapplied = 104, 25 },
@@ -135,7 +139,7 @@ func TestSuccessorOfRestore(t *testing.T) {
 		}}}}
 		want := v1alpha1.ArchiveRecord{Member: "main-1", ClusterID: "c1", Revision: 69, NoSuccessor: v1alpha1.ArchiveLeftOut}
 		switch name {
-		case "not compared":
+		case "not compared", "an erased source":
 			want.NoSuccessor = v1alpha1.ArchiveNotVerified
 		case "the source":
 			want.Successor, want.NoSuccessor, want.RestoredClusterID, want.RestoredRevision = "new", "", "c2", restoredRevision
