@@ -102,7 +102,11 @@ func (c *Client) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1a
 	for i := range r.claims {
 		o.Left = o.Left || r.claims[i].Labels[v1alpha1.LabelRestoreOf] == string(t.UID)
 	}
-	return o, errors.Join(c.addSettings(ctx, r.set, &o.Set, all), c.addVolumes(ctx, r, o), c.addRestarts(ctx, r, o), c.addScheduled(ctx, r, o))
+	err = errors.Join(c.addSettings(ctx, r.set, &o.Set, all), c.addScheduled(ctx, r, o))
+	if restore.IsTrue(t.Spec.Config.Restore.VerifyOnly) { // Such a task neither reads nor stops a member.
+		return o, err
+	}
+	return o, errors.Join(err, c.addVolumes(ctx, r, o), c.addRestarts(ctx, r, o))
 }
 
 // gate is the scheduling gate of a StatefulSet whose members are stopped.
