@@ -38,8 +38,8 @@ mutants:
 - rule: 7
   description: a restore runs a preStop hook that cannot be read
   file: internal/restore/restorecheck/effects.go
-  old: 'Unknown: m.Pod.Hooks.Unknown, '
-  new: ''
+  old: 'stop.Hooks.Removing = ""'
+  new: 'stop.Hooks.Removing, stop.Hooks.Unknown = "", ""'
   tests:
   - {package: ./internal/restore/decide, run: '^TestGuard$'}
 - rule: 7
@@ -80,8 +80,8 @@ mutants:
 - rule: 8
   description: a cluster that serves is restored
   file: internal/restore/restorecheck/quorum.go
-  old: 'case i < 0:'
-  new: 'case true:'
+  old: 'case i < 0, v.IsReturn()'
+  new: 'case true, v.IsReturn()'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8

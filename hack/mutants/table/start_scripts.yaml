@@ -10,8 +10,8 @@ mutants:
 - rule: 15
   description: a restore walks into a start script that erases data
   file: internal/restore/restorecheck/preconditions.go
-  old: 'checkQuorumLost, checkStartKeepsData,'
-  new: 'checkQuorumLost,'
+  old: "\t\tcheckStartKeepsData,\n"
+  new: ''
   tests:
   - {package: ./internal/restore/decide, run: '^TestErasingScript'}
 - rule: 15

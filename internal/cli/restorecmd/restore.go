@@ -68,7 +68,7 @@ type RestoreFlags struct {
 func NewRestoreType(flags *RestoreFlags) *taskcmd.Type {
 	return &taskcmd.Type{
 		Task:  task.Restore,
-		Short: "Restore a cluster that has lost quorum, or return to earlier data",
+		Short: "Restore a lost quorum, or return to earlier data",
 		Long: `Restore a cluster that has permanently lost quorum, from the newest data that the members have.
 
 The command first reads the data of all members, without stopping or changing anything. If the members with intact data form a

@@ -107,7 +107,8 @@ func NextWithoutQuery(v *restore.View) *decision.Decision {
 	// the members needs the responses too. Once the gate is in place, that decision has been made, and a query would only delay the stop.
 	isEarlyTrial := len(v.Data) == 0 && d.Step.Name != restore.RemoveLostWorker
 	statesGrowingLoss := v.StopsQuorum() && d.Reason == v1alpha1.TaskReasonFinishNotConfirmed
-	needsNoAnswers := v.Begun && !v.HasStoppedMembers() && slices.Contains(harmless, d.Reason) && !isEarlyTrial && !statesGrowingLoss
+	isHarmless := slices.Contains(harmless, d.Reason) && !isEarlyTrial && !statesGrowingLoss
+	needsNoAnswers := v.Begun && !v.HasStoppedMembers() && isHarmless
 	stopsTheRest := v.Set.Gated && (d.Step.Name == restore.StopMembers || d.Reason == v1alpha1.TaskReasonStopping)
 	if needsNoAnswers || stopsTheRest {
 		return d

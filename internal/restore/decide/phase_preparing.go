@@ -94,7 +94,8 @@ func tryMakers(v *restore.View) *decision.Decision {
 // mayAskDuringTrials reports whether the user can already read the question. The statement needs the contents of an external source. A plan
 // waits for the trials, because a plan must show every refusal. A return waits, because its confirmation expires.
 func mayAskDuringTrials(v *restore.View) bool {
-	return !v.Confirmed && !v.IsPlan && !v.IsReturn() && (!datasource.IsExternal(v) || hasBuiltData(datasource.Sender(v).Maker))
+	isSourceRead := !datasource.IsExternal(v) || hasBuiltData(datasource.Sender(v).Maker)
+	return !v.Confirmed && !v.IsPlan && !v.IsReturn() && isSourceRead
 }
 
 // recordMembers returns the step that records the members of the restored cluster.

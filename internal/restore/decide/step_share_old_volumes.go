@@ -61,8 +61,8 @@ func prepareSurvey(v *restore.View) *decision.Decision {
 func keepNewVolumesAttached(v *restore.View) *decision.Decision {
 	var names []string
 	for _, m := range v.Members {
-		d := restore.DataOf(v.Data, m.Name)
-		if m.Maker.Work == restore.Build && !m.Maker.IsSender && d != nil && d.Node == m.Maker.Node && mayShare(v, d) {
+		d, fetches := restore.DataOf(v.Data, m.Name), m.Maker.Work == restore.Build && !m.Maker.IsSender
+		if fetches && d != nil && d.Node == m.Maker.Node && mayShare(v, d) {
 			names = append(names, m.Name)
 		}
 	}

@@ -83,7 +83,10 @@ func (r *objects) isIdle(member string) bool {
 	pod, surveyed := r.pod(r.podName(member)), restore.DataOf(ptr.Deref(r.t.Status.Restore, v1alpha1.TaskRestore{}).Data, member)
 	m := r.cluster.Member(member)
 	serves := m != nil && m.Live.Value.Serves
-	if pod == nil || surveyed == nil || ((restore.IsTrue(surveyed.Served) || serves) && !r.isReturn()) {
+	if pod == nil || surveyed == nil {
+		return false
+	}
+	if hasServed := serves || restore.IsTrue(surveyed.Served); hasServed && !r.isReturn() {
 		return false
 	}
 	hasSidecar := len(pod.Spec.Containers) != 1 || slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.RestartPolicy != nil })

@@ -119,8 +119,8 @@ func IsFinalComparisonNear(v view.View) bool {
 		runs := m.Pod.Exists && m.Pod.Class == view.PodAlive && !m.Pod.Terminating && !m.Pod.Lost
 		return m.Wanted && (member.IsPending(m) || !isReplaced || !runs)
 	}
-	isDue := s.Procedure != nil && s.Task.Begun && s.Task.Desired == v1alpha1.DesiredRun && !s.Task.Compared && needsFinalComparison(s)
-	return isDue && s.Find(mayChange) == nil
+	isRunning := s.Procedure != nil && s.Task.Begun && s.Task.Desired == v1alpha1.DesiredRun
+	return isRunning && !s.Task.Compared && needsFinalComparison(s) && s.Find(mayChange) == nil
 }
 
 // HasSkippedFinalComparison reports whether all members have rejoined, and a hibernation has ended the task before their data was compared.

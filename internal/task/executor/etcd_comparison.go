@@ -82,7 +82,8 @@ func (p *pass) endHashers(ctx context.Context) error {
 func (p *pass) mayHavePreparedHashers() bool {
 	config, size := p.t.Spec.Config, estimate.LargestDatabase(p.c, p.t)
 	comparesLast := config.RollVolumes != nil || config.Replace != nil || config.Upgrade != nil
-	return p.measurer != nil && p.t.Status.StartedAt != nil && comparesLast && (size == 0 || size > estimate.LargestStreamedDatabase)
+	mayBeLarge := size == 0 || size > estimate.LargestStreamedDatabase
+	return p.measurer != nil && p.t.Status.StartedAt != nil && comparesLast && mayBeLarge
 }
 
 // steerHashers starts the pods of the final comparison while the last member starts. It deletes them as soon as they could keep a volume from

@@ -125,7 +125,8 @@ func (e *restoreEngine) recordSurvey(stopped bool) {
 func (e *restoreEngine) recordLastRevisions() {
 	for name, live := range e.view.Live {
 		d := restore.DataOf(e.restoreStatus().Data, name)
-		if d != nil && d.State == v1alpha1.RestoreDataInUse && live.Serves && live.ClusterID == string(d.ClusterID) && live.AppliedIndex >= d.Index {
+		wasRunning := d != nil && d.State == v1alpha1.RestoreDataInUse
+		if wasRunning && live.Serves && live.ClusterID == string(d.ClusterID) && live.AppliedIndex >= d.Index {
 			d.Revision, d.Index, d.Unapplied, d.Served = live.Revision, live.AppliedIndex, 0, new(true)
 		}
 	}
