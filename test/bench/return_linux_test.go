@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/etcdmember/kubectl-etcdmember/test/druid"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
@@ -57,11 +59,14 @@ func timeReturnByHand(r *productionRun) time.Duration {
 	return measureOutage(r.B, r.Etcd, func(func() bool) { restoreByHand() })
 }
 
-// BenchmarkReturnDruid measures the outage of a return under the fake etcd-druid, which has the real sidecar's delays. The script cannot restore an Etcd.
+// BenchmarkReturnDruid measures the outage of a return under the fake etcd-druid. The real sidecar waits about 80 seconds longer before
+// it starts etcd. The script cannot restore an Etcd.
 func BenchmarkReturnDruid(b *testing.B) {
 	l := lab.Get(b)
 	namespace, dir, plugin := withController(b, l)
-	e := druid.OnLab(b, l, namespace, druid.Options{}).CreateEtcd(b, druid.EtcdOptions{StorageCapacity: "4Gi"})
+	e := druid.OnLab(b, l, namespace, druid.Options{}).CreateEtcd(b, druid.EtcdOptions{StorageCapacity: "4Gi", Mutate: func(etcd map[string]any) {
+		e2e.NoError(b, unstructured.SetNestedField(etcd, "3Gi", "spec", "etcd", "quota"))
+	}})
 	e.WaitReady(b)
 	fillWith(b, e.Client(b), int(e2e.EnvNumber(b, "PRODUCTION_MIB", 1024)))
 	file := filepath.Join(dir, "main.db")
