@@ -88,8 +88,7 @@ func TestReturnAborted(t *testing.T) {
 	}
 	id, volumes := r.identity(t), listVolumes()
 	for _, isAfterStop := range []bool{false, true} {
-		config := `{"restore":{"source":"Claim","claimName":"` + snapshotClaim + `","allowDataLoss":true,"archive":{"mode":"RetainVolume"}}}`
-		task := r.ask(t, config, func(task *v1alpha1.EtcdMemberTask) { task.Spec.AllowDowntime = new(true) })
+		task := r.askReturn(t)
 		r.reaches(t, task.Name, "the question", func(task *v1alpha1.EtcdMemberTask) bool {
 			return task.Status.Reason == v1alpha1.TaskReasonFinishNotConfirmed
 		})
@@ -119,4 +118,25 @@ func TestReturnAborted(t *testing.T) {
 		})
 	}
 	r.finish(t, w)
+}
+
+// TestReturnExpires leaves the question without an answer.
+func TestReturnExpires(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
+	t.Parallel()
+	r := startRollingPlain(t, lab.Etcd36)
+	_, w := r.saveEarlierData(t)
+	r.snapshotsOnClaim(t)
+	task := r.follow(t, r.askReturn(t).Name, restore.ConfirmationTimeout+rollWithin, nil)
+	if task.Status.Phase != v1alpha1.TaskRejected || task.Status.Reason != v1alpha1.TaskReasonExpired {
+		t.Errorf("the task is %s with reason %s: %s", task.Status.Phase, task.Status.Reason, task.Status.Message)
+	}
+	r.kubectlHere(t, "wait", "pods,pvc", "-l", v1alpha1.LabelRestoreOf, "--for=delete", "--timeout=1m")
+	r.finish(t, w)
+}
+
+// askReturn creates an unconfirmed task that returns to the newest snapshot on the PVC.
+func (r *rollingCluster) askReturn(t *testing.T) *v1alpha1.EtcdMemberTask {
+	config := `{"restore":{"source":"Claim","claimName":"` + snapshotClaim + `","allowDataLoss":true,"archive":{"mode":"RetainVolume"}}}`
+	return r.ask(t, config, func(task *v1alpha1.EtcdMemberTask) { task.Spec.AllowDowntime = new(true) })
 }
