@@ -5,10 +5,8 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -26,11 +24,11 @@ func (c *Client) FreeSpace(ctx context.Context, cluster *model.Cluster, t *v1alp
 	free := map[string]int64{}
 	// After an error or the timeout, the remaining members stay unknown.
 	_ = wait.PollUntilContextTimeout(ctx, freeSpaceInterval, freeSpaceTimeout, true, func(ctx context.Context) (bool, error) {
-		pods, err := c.api.Core.Pods(t.Namespace).List(ctx, metav1.ListOptions{LabelSelector: worker.LabelMeasures})
+		pods, err := c.listPods(ctx, t)
 		if err != nil {
 			return false, err
 		}
-		now, err := c.Read(ctx, cluster, t, pods.Items)
+		now, err := c.Read(ctx, cluster, t, pods)
 		for _, member := range members {
 			if m := now[member]; m.State == model.MeasurementDone && m.Free >= 0 {
 				free[member] = m.Free

@@ -19,7 +19,7 @@ func decideRebuilding(v *restore.View) *decision.Decision {
 	if v.Desired == v1alpha1.DesiredPaused {
 		return awaitResume(v, "paused; the members are stopped")
 	}
-	if d := restorecheck.WhileServing.Check(v); d != nil && v.IsOutagePending() {
+	if d := restorecheck.CheckWhileServing(v); d != nil && v.IsOutagePending() {
 		return d
 	}
 	// The gate is missing after a crash, or if a tool has replaced the StatefulSet. Members may have run meanwhile.

@@ -32,15 +32,15 @@ var (
 	// BeforeSurvey establishes that the cluster needs a restore, and that no member can run unnoticed.
 	BeforeSurvey = List{
 		checkQuorumLost,
-		WhileServing.Check,
+		CheckWhileServing,
 		checkStartKeepsData,
 		checkAccess,
 		checkFenced,
 		checkFencedMembersSilent,
 		checkWorkersCanStart,
 	}
-	// WhileServing applies to a return whose cluster serves, until the outage has begun.
-	WhileServing = List{checkWritesGivenUp, checkConfirmationCurrent, checkRevisionAhead, checkServingMembersComeBack}
+	// whileServing applies to a return whose cluster serves, until the outage has begun. See CheckWhileServing.
+	whileServing = List{checkWritesGivenUp, checkConfirmationCurrent, checkRevisionAhead, checkServingMembersComeBack}
 	// BeforeTryingEarly applies to the Makers that start during the survey. A failed check only postpones those Makers.
 	BeforeTryingEarly = List{checkDirectoriesKnown, checkNewVolumes, checkLimits}
 	// BeforeChoosing applies when the data of the members and of the archives is known.

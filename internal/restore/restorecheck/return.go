@@ -14,6 +14,14 @@ import (
 
 // The members of a return keep accepting writes until they stop. These checks apply to each decision until then.
 
+// CheckWhileServing applies the checks of this file. It returns nil unless the task is a return whose cluster serves.
+func CheckWhileServing(v *restore.View) *decision.Decision {
+	if !v.StopsQuorum() {
+		return nil
+	}
+	return whileServing.Check(v)
+}
+
 // adviseReturn completes a sentence with the command that returns a serving cluster to the requested source.
 func adviseReturn(v *restore.View) string {
 	return "run " + choice.Command(v.AsReturn()).With("--allow-data-loss").Quoted() +
@@ -22,7 +30,7 @@ func adviseReturn(v *restore.View) string {
 
 // checkWritesGivenUp requires consent before anything is built, because no source contains the writes that are still to come.
 func checkWritesGivenUp(v *restore.View) *decision.Decision {
-	if !v.StopsQuorum() || restore.IsTrue(v.Request.AllowDataLoss) {
+	if restore.IsTrue(v.Request.AllowDataLoss) {
 		return nil
 	}
 	return restore.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonNewerData,
@@ -31,7 +39,7 @@ func checkWritesGivenUp(v *restore.View) *decision.Decision {
 
 // checkConfirmationCurrent keeps a forgotten or delayed task from stopping a cluster that serves.
 func checkConfirmationCurrent(v *restore.View) *decision.Decision {
-	if !v.StopsQuorum() || v.ConfirmableSince.IsZero() || v.Now.Sub(v.ConfirmableSince) <= restore.ConfirmationTimeout {
+	if v.ConfirmableSince.IsZero() || v.Now.Sub(v.ConfirmableSince) <= restore.ConfirmationTimeout {
 		return nil
 	}
 	event := "asked for confirmation"
@@ -45,7 +53,7 @@ func checkConfirmationCurrent(v *restore.View) *decision.Decision {
 // checkRevisionAhead requires that the new data is still far ahead of every revision that a client can have seen.
 func checkRevisionAhead(v *restore.View) *decision.Decision {
 	made, seen := v.ReportedData(), datasource.HighestKnownRevision(v)
-	if !v.StopsQuorum() || made == nil || history.MayHaveRestoreBetween(seen, made.Revision) {
+	if made == nil || history.MayHaveRestoreBetween(seen, made.Revision) {
 		return nil
 	}
 	return restore.Refuse(safety.RuleSameCluster, v1alpha1.TaskReasonWrongRevision,
@@ -55,9 +63,6 @@ func checkRevisionAhead(v *restore.View) *decision.Decision {
 
 // checkServingMembersComeBack requires that an abort can start all members again with their data.
 func checkServingMembersComeBack(v *restore.View) *decision.Decision {
-	if !v.StopsQuorum() {
-		return nil
-	}
 	if retain := statement.AdviseRetainingVolumes(v); retain != "" {
 		return restore.Refuse(safety.RuleMemberComesBack, v1alpha1.TaskReasonClaimTerminating,
 			"a member's PVC is being deleted, and disappears when the pod ends. Do not delete any pod. First %s. Then follow %s",
