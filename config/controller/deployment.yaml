@@ -6,7 +6,7 @@ metadata:
     app.kubernetes.io/name: etcdmember-controller
     app.kubernetes.io/part-of: kubectl-etcdmember
   annotations:
-    etcdmember.github.io/schema-version: "11"
+    etcdmember.github.io/schema-version: "12"
 spec:
   # No replicas: the default is 1, and "kubectl scale" stays in force after an upgrade. With several replicas one is active, and the
   # others wait.

@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    etcdmember.github.io/schema-version: "11"
+    etcdmember.github.io/schema-version: "12"
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
   name: etcdmembers.druid.gardener.cloud

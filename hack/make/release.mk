@@ -45,7 +45,7 @@ bin/tools/helm: $(wildcard hack/tools/helm/go.*)
 	$(call step,building helm,go build -C $(<D) -o $(CURDIR)/$@ helm.sh/helm/v4/cmd/helm)
 
 # The last release, whose tasks and archives must keep working.
-RELEASE_COMMIT := 1fa3607a
+RELEASE_COMMIT := 3b4e4056
 
 bin/released: FORCE
 	@rm -rf $@ && mkdir -p $@ && git archive $(RELEASE_COMMIT) | tar -x -C $@

@@ -72,7 +72,7 @@ var untaggedReleases = []string{
 	"c3d4576c23626b41e72eec0678348cb9aeba8401", "5b79494de06b679207c7c20e039e1cfcb6372f35", "d202f5880b4c8aec3a28f990646f1676cee6e4c2",
 	"881a7769c16e590077d1315dcdd0903719f488a6", "98bd03a5ac00f3b66c4dccef0264ae13d3932130", "a0b4603b44f281e9809bbadf61af69d26f581bba",
 	"e880fbf26a25382b1b27fb7391a3ce2ed74c4dc0", "719ede0703c2686ffb91085c089193320c08bed8", "c44d5a54c6bd6179b833668ee2e2995fa6f18b34",
-	"fed6032437119b800d6cf61f41ed9f7592aadb9c", "1fa3607aa0a98dac731809b165cdca987871175f",
+	"fed6032437119b800d6cf61f41ed9f7592aadb9c", "1fa3607aa0a98dac731809b165cdca987871175f", "3b4e40565281d8b86152b7302f95288a3a56783c",
 }
 
 // TestSchemaVersion keeps a schema that a release has from changing under its version: an older plugin would take the new one for its own, and

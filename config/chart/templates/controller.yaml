@@ -261,7 +261,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations:
-    etcdmember.github.io/schema-version: "11"
+    etcdmember.github.io/schema-version: "12"
   labels:
     app.kubernetes.io/name: etcdmember-controller
     app.kubernetes.io/part-of: kubectl-etcdmember

@@ -6,7 +6,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    etcdmember.github.io/schema-version: "11"
+    etcdmember.github.io/schema-version: "12"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
@@ -1361,7 +1361,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    etcdmember.github.io/schema-version: "11"
+    etcdmember.github.io/schema-version: "12"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember

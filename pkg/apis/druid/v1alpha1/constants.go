@@ -34,7 +34,7 @@ const MinSchemaVersion = 9
 // SchemaVersion is the schema version of both CustomResourceDefinitions. The version increases with each release that changes the schema.
 // The CustomResourceDefinitions and the controller's Deployment record the version in AnnotationSchemaVersion.
 const (
-	SchemaVersion           = 11
+	SchemaVersion           = 12
 	AnnotationSchemaVersion = "etcdmember.github.io/schema-version"
 )
 
