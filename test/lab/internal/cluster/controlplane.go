@@ -86,8 +86,6 @@ func (m *Manager) startControllers() error {
 			// This is the default before 1.37, and the harder case. A rolling update stops a pod although a pod with a lower ordinal is
 			// down.
 			"--feature-gates=MaxUnavailableStatefulSet=false",
-			// PVCs wait for their first consumer. With the default period, the pod would get the volume half a minute late.
-			"--pvclaimbinder-sync-period=5s",
 		)...),
 		m.kubernetes("kube-scheduler", append(m.authentication("system:kube-scheduler"),
 			"--bind-address=127.0.0.1", "--leader-elect=false", "--profiling=false",
