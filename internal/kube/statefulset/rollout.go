@@ -3,20 +3,18 @@ package statefulset
 import (
 	"context"
 	"fmt"
-	"strconv"
 	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 )
 
 const (
@@ -24,8 +22,6 @@ const (
 	// probeGrace is the grace period that marks a probing dry run. The policy treats such a request like a deletion by the StatefulSet
 	// controller.
 	probeGrace = 2379
-	// annotationWake is set on a StatefulSet briefly, to trigger a reconciliation.
-	annotationWake = "etcdmember.github.io/wake"
 )
 
 var pods = corev1.SchemeGroupVersion.WithResource("pods")
@@ -50,18 +46,13 @@ func AwaitGuard(ctx context.Context, client dynamic.Interface, namespace, pod st
 		"If the API server has just started, try again in 30 seconds. Otherwise run '%s'", rolloutPolicy, namespace, pod, advice.Plugin("install"))
 }
 
-// Wake makes the StatefulSet controller retry without waiting for its backoff. Wake sets an annotation and then removes it, which leaves no
-// field ownership behind.
+// Wake makes the StatefulSet controller retry without waiting for its backoff.
 func Wake(ctx context.Context, client dynamic.Interface, namespace, name string) error {
-	for _, value := range []string{strconv.Quote(time.Now().UTC().Format(time.RFC3339Nano)), "null"} {
-		patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%s}}}`, annotationWake, value)
-		options := metav1.PatchOptions{FieldManager: v1alpha1.FieldManagerController}
-		if _, err := client.Resource(Resource).Namespace(namespace).Patch(ctx, name, types.MergePatchType, patch, options); err != nil {
-			return fmt.Errorf("annotating StatefulSet %s/%s, so that the StatefulSet controller continues: %w", namespace, name, err)
-		}
+	if err := kubeclient.Touch(ctx, client.Resource(Resource).Namespace(namespace), name); err != nil {
+		return fmt.Errorf("annotating StatefulSet %s/%s, so that the StatefulSet controller continues: %w", namespace, name, err)
 	}
 	return nil
 }
 
 // Waking reports whether a Wake was interrupted.
-func Waking(set *appsv1.StatefulSet) bool { return set.Annotations[annotationWake] != "" }
+func Waking(set *appsv1.StatefulSet) bool { return set.Annotations[kubeclient.AnnotationWake] != "" }

@@ -30,6 +30,9 @@ type Swap struct {
 // PVC is deleted.
 func (c *Client) AdvanceSwap(ctx context.Context, s Swap) (bool, error) {
 	if s.Now != nil && s.Now.DeletionTimestamp == nil && s.Now.Spec.VolumeName == s.Volume {
+		if c.isBindingUnfinished(ctx, s.Now) {
+			c.HastenBinding(ctx, s.Namespace, s.Name)
+		}
 		return s.Now.Status.Phase == corev1.ClaimBound, nil
 	}
 	if s.Now != nil {

@@ -142,6 +142,7 @@ func (r *archiveReading) createClaim(ctx context.Context, a model.Archive) error
 	if _, err := r.api.Core.PersistentVolumeClaims(r.namespace).Create(ctx, claim, options); err != nil {
 		return fmt.Errorf("creating PVC %s/%s: %w", r.namespace, name, err)
 	}
+	volumes.New(r.api).HastenBinding(ctx, r.namespace, name)
 	return nil
 }
 

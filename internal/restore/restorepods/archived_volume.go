@@ -117,6 +117,7 @@ func (c *Client) claimArchive(ctx context.Context, r *objects, a *v1alpha1.Resto
 	if _, err := c.api.Core.PersistentVolumeClaims(r.t.Namespace).Create(ctx, made, kubeclient.CreateOptions()); err != nil {
 		return "", fmt.Errorf("creating PVC %s/%s for the kept volume %s: %w", r.t.Namespace, name, volume, err)
 	}
+	c.volumes.HastenBinding(ctx, r.t.Namespace, name)
 	return name, nil
 }
 
