@@ -105,6 +105,10 @@ func Return(database int64, readyTakes time.Duration, hasSidecar bool) time.Dura
 	return total
 }
 
+// IsLongProbeDelay reports whether the probes of a pod take longer than Kubernetes' default period, so that an announced
+// downtime names them as a cause.
+func IsLongProbeDelay(readyTakes time.Duration) bool { return readyTakes > 10*time.Second }
+
 // Compaction returns the time for removing old revisions from a database. All members do that at the same time.
 func Compaction(database int64) time.Duration { return timeFor(database, backgroundRate) }
 

@@ -40,7 +40,7 @@ type Objects struct {
 	Lost []LostWorker
 	// Attempts counts the steps since the task last made progress.
 	Attempts step.Attempts
-	// Left is true if workers or temporary PVCs of the restore exist, so that step CleanUp is still needed.
+	// Left is true if workers, temporary PVCs or an added partition exist, so that step CleanUp is still needed.
 	Left bool
 }
 

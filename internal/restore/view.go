@@ -190,6 +190,10 @@ type Live struct {
 	Listed []string
 	// Ready is true if the member's pod is ready.
 	Ready bool
+	// Unready names the container or the readiness gate that keeps the pod from being ready. It may be empty.
+	Unready string
+	// RunningSince is when etcd's container started. It is zero if that is unknown.
+	RunningSince time.Time
 	// Stuck explains why etcd does not start in the pod. It is empty if no cause is known.
 	Stuck string
 	// Outdated is true if the pod template has changed since the member's pod was created.

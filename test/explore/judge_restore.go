@@ -10,7 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
 
-// judgeRestoreResult requires that a successful restore tells the user what is left to do.
+// judgeRestoreResult requires that clients can connect after a successful restore, and that the result tells the user what is left to do.
 func (r *run) judgeRestoreResult(out output) {
 	says := func(words string) bool {
 		return strings.Contains(strings.Join(strings.Fields(out.stdout+out.stderr), " "), words)
@@ -20,11 +20,8 @@ func (r *run) judgeRestoreResult(out output) {
 	members := slices.DeleteFunc(pods.Items, func(p corev1.Pod) bool { return p.Labels["app"] != setName })
 	// A pod that is not ready now was not ready when the task ended.
 	isUnreachable := len(members) > 0 && !slices.ContainsFunc(members, func(p corev1.Pod) bool { return lab.Ready(&p) })
-	if isUnreachable && !says("clients cannot connect") {
-		r.fault(Untrue, "no pod is ready, and the restore does not say that clients cannot connect: %s", out.stdout)
-	}
-	if !isUnreachable && r.Has("late-probe") && r.step.Expect != "" {
-		r.t.Error("a pod was ready before the restore ended, so the late probe had no effect")
+	if isUnreachable {
+		r.fault(Untrue, "the restore has succeeded, but no pod is ready: %s", out.stdout)
 	}
 	if startsAsNew := r.Members > 1 && !r.Has("agents", "druid"); startsAsNew && !says("nothing was restored") && !says("initial-cluster-state=existing") {
 		r.fault(Untrue, "the template has the initial cluster state new, and the restore does not advise the state existing: %s", out.stdout)

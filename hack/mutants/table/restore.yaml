@@ -527,9 +527,9 @@ mutants:
   - {package: ./internal/restore/decide, run: '^TestNextPodsAreTried$'}
 - rule: 26
   description: a restore keeps waiting for a stuck pod after the template was corrected
-  file: internal/restore/decide/step_await_members.go
-  old: 'isStuck(v, m) && live.Outdated'
-  new: 'false && live.Outdated'
+  file: internal/restore/decide/step_replace_outdated_pods.go
+  old: 'needsCurrentTemplate(v, m) && !v.Live[m.Name].Ready'
+  new: 'false && !v.Live[m.Name].Ready'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreAdviceEndsTask$'}
 - rule: 21

@@ -42,3 +42,31 @@ mutants:
   new: 'm.Pod.Hooks; true {'
   tests:
   - {package: ./internal/task/executor, run: '^TestReturnKeepsServing$'}
+- rule: 12
+  description: a restore succeeds although no pod is ready
+  file: internal/restore/decide/phase_verifying.go
+  old: 'return requireReadyPod(v, done)'
+  new: 'return done'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreNeedsReadyPod$'}
+- rule: 12
+  description: a start succeeds although no pod is ready
+  file: internal/restore/decide/phase_restarting.go
+  old: 'requireReadyPod(v, done))'
+  new: 'done)'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreNeedsReadyPod$'}
+- rule: 15
+  description: a rolling update may stop a restored member while another member is down
+  file: internal/task/executor/restore_guard.go
+  old: 'if !v.Started || v.Set.Gated'
+  new: 'if true || v.Set.Gated'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreGuardsStartedMembers$'}
+- rule: 26
+  description: the guard keeps the corrected template from a member that hangs
+  file: internal/restore/decide/step_replace_outdated_pods.go
+  old: '(isStuck(v, m) || isLeftBehind(v, m))'
+  new: 'isStuck(v, m)'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestChangedTemplate$'}

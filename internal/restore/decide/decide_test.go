@@ -157,7 +157,7 @@ func (w *world) take(s step.Step) {
 		w.Set.Replicas = ReplicasToStart(&w.View)
 		w.Started, w.StartedAt, w.Set.Gated = true, w.Now, false
 		each(func(m *restore.Member) {
-			live := restore.Live{Answers: true, Serves: true, ClusterID: "c2", Revision: restore.Bump + 200}
+			live := restore.Live{Answers: true, Serves: true, Ready: true, ClusterID: "c2", Revision: restore.Bump + 200}
 			if d := w.on[m.Name]; !w.VolumesRecorded {
 				live.ClusterID, live.Revision, live.AppliedIndex = string(d.ClusterID), d.Revision, d.Index
 			}
@@ -355,7 +355,7 @@ func TestRestoreStarted(t *testing.T) {
 	want(t, steps, d, decision.KindWait, v1alpha1.TaskReasonPaused, "paused")
 	w.Desired = v1alpha1.DesiredRun
 	steps, d = w.run(t)
-	want(t, steps, d, decision.KindDone, v1alpha1.TaskReasonSucceeded, "nothing is lost", "StartMembers", "CompareMembers")
+	want(t, steps, d, decision.KindDone, v1alpha1.TaskReasonSucceeded, "nothing is lost", "StartMembers", "CompareMembers", "CleanUp")
 }
 
 // TestSnapshotOverSoundData: the members have lost their volumes and bootstrapped an empty cluster, whose data is sound.

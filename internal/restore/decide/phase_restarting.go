@@ -35,6 +35,5 @@ func awaitRestart(v *restore.View) *decision.Decision {
 			done.Message += done.Marks.Instruction(". " + m.Name + " does not serve: see " + advice.Plugin("doctor").For(v.Cluster).With("--live").Quoted())
 		}
 	}
-	done.Message += done.Marks.Instruction(statement.DescribeReadiness(v))
-	return done
+	return cmp.Or(releaseCluster(v), requireReadyPod(v, done))
 }

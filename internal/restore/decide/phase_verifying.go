@@ -98,7 +98,7 @@ func findAlarms(v *restore.View) string {
 // large database.
 const firstBackupTimeout = 3 * time.Minute
 
-// reportSuccess waits a limited time for etcd-druid's first backup and status, and then ends the task. The sidecar takes a full snapshot
+// reportSuccess waits a limited time for etcd-druid's first backup and status, and for a ready pod. The sidecar takes a full snapshot
 // automatically, because the revisions after its last snapshot are compacted. Until then, the store contains only the old cluster.
 func reportSuccess(v *restore.View) *decision.Decision {
 	backup, mayWait := "", v.Desired != v1alpha1.DesiredAborted && v.Now.Sub(v.LastStep) < estimate.Timeout(firstBackupTimeout, v.LargestDB)
@@ -123,7 +123,7 @@ func reportSuccess(v *restore.View) *decision.Decision {
 	}
 	if !v.IsCopy() {
 		done.Message += marks.Repeat("; "+statement.DescribeLoss(v.Statement)) +
-			marks.Instruction(". Restart programs that watch keys or hold leases, such as API servers and controllers")
+			marks.Instruction(". Restart all clients, because their watches, leases and login tokens belong to the old cluster")
 	}
 	if newcluster.IsSmaller(v, v.Statement) {
 		done.Message += marks.Instruction(fmt.Sprintf(". Put replicas: %d into your manifest, since scaling up can start a second cluster", v.Statement.Voters))
@@ -133,8 +133,8 @@ func reportSuccess(v *restore.View) *decision.Decision {
 	if len(v.OldVolumes) > 0 {
 		done.Message += marks.Repeat(". The old volumes are kept")
 	}
-	done.Message += marks.Instruction(statement.DescribeReadiness(v)) + marks.Instruction(statement.AdviseInitialState(v))
-	return done
+	done.Message += marks.Instruction(statement.AdviseInitialState(v))
+	return requireReadyPod(v, done)
 }
 
 // ExplainUnverifiable says why the started members cannot be queried to verify the result. For an aborted task, a member that does not serve is also

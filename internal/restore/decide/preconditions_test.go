@@ -154,7 +154,7 @@ func TestUnmounted(t *testing.T) {
 	w = oneHistory(sound("main-0", 7, 100), sound("main-1", 7, 100), sound("main-2", 7, 100))
 	w.Confirmed, w.Set.Replicas, w.Members[0].Pod, w.Members[1].Pod, w.Members[2].Pod = true, 0, restore.Pod{}, restore.Pod{}, restore.Pod{}
 	steps, d = w.run(t)
-	want(t, steps, d, decision.KindDone, v1alpha1.TaskReasonSucceeded, "nothing is lost", append(surveyed[:3:3], "StartMembers", "CompareMembers")...)
+	want(t, steps, d, decision.KindDone, v1alpha1.TaskReasonSucceeded, "nothing is lost", append(surveyed[:3:3], "StartMembers", "CompareMembers", "CleanUp")...)
 }
 
 // TestFailsBeforeStop: a pod fails while the members run. The task ends with its words, and does not create it again after it has deleted it.

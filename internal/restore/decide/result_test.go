@@ -23,19 +23,18 @@ func TestResultNamesUnreadyPods(t *testing.T) {
 		w.Set.Replicas, w.Confirmed = 0, true
 		return w
 	}
-	for ready, words := range []string{
-		"clients cannot connect through a Service that requires ready pods. To wait for the pods, run " +
-			"'kubectl wait --for=condition=Ready --timeout=5m pod main-0 main-1 main-2 -n etcd'",
-		"Pods main-1 and main-2 are not ready yet",
-		"Pod main-2 is not ready yet",
-		"",
+	for ready, words := range map[int]string{
+		1: "Pods main-1 and main-2 are not ready yet. To wait for the pods, run " +
+			"'kubectl wait --for=condition=Ready --timeout=5m pod main-1 main-2 -n etcd'",
+		2: "Pod main-2 is not ready yet",
+		3: "",
 	} {
 		for _, w := range []*world{oneSurvivor(), scaledToZero()} {
 			w.Cluster.Namespace = "etcd"
 			w.until(t, restore.StartMembers)
-			for _, m := range w.Members[:ready] {
+			for _, m := range w.Members[ready:] {
 				live := w.Live[m.Name]
-				live.Ready = true
+				live.Ready = false
 				w.Live[m.Name] = live
 			}
 			w.wantResult(t, "ready yet", words)

@@ -135,7 +135,8 @@ func TestKeysCannotBeCompared(t *testing.T) {
 	w := stoppedQuorum()
 	w.until(t, restore.StartMembers)
 	w.NotCompared, w.MutualCheck = "the keys could not be compared", &v1alpha1.TaskDataCheck{}
-	wantEnd(t, Next(&w.View), v1alpha1.TaskReasonSucceeded, "is unknown", "the keys could not be compared")
+	_, d := w.run(t)
+	wantEnd(t, d, v1alpha1.TaskReasonSucceeded, "is unknown", "the keys could not be compared")
 }
 
 func TestConfirmationOfScriptedStart(t *testing.T) {

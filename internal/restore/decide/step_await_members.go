@@ -11,7 +11,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -32,6 +31,7 @@ func awaitMembers(v *restore.View) *decision.Decision {
 	if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return isStuck(v, m) }) {
 		d.Message += ". Fix the cause, for example in the pod template. The task then continues automatically"
 	}
+	d.Message += adviseOnOutdatedPod(v)
 	return cmp.Or(createBlockedPod(v), deleteOutdatedPod(v), d)
 }
 
@@ -87,18 +87,4 @@ func mustServe(v *restore.View, member string) bool {
 func isStuck(v *restore.View, m restore.Member) bool {
 	live := v.Live[m.Name]
 	return mustServe(v, m.Name) && !live.Serves && live.Stuck != ""
-}
-
-// deleteOutdatedPod returns the step that gives a stuck member the corrected template, or nil. The StatefulSet controller does not replace the pod
-// under OnDelete, or while another pod is not ready.
-func deleteOutdatedPod(v *restore.View) *decision.Decision {
-	for _, m := range slices.Backward(v.Members) {
-		live := v.Live[m.Name]
-		// A pod on an unreachable node would only stay Terminating, so no replacement pod would be created.
-		canBeDeleted := m.Pod.Exists && !m.Pod.Deleting && !m.Pod.Lost
-		if isStuck(v, m) && live.Outdated && !live.Ready && canBeDeleted {
-			return restore.Act(step.DeletePod, m.Name, m.Pod.UID, "delete the pod of %s, which cannot start and has an outdated template", m.Name)
-		}
-	}
-	return nil
 }

@@ -18,7 +18,7 @@ import (
 // also deletes the temporary PVCs, and ends the retention that protected the new volumes while they moved between PVCs.
 
 // RemoveWorkers deletes the workers and their NetworkPolicy. If all is true, the remaining temporary PVCs are deleted too, with those volumes that
-// are not retained. Before the point of no return, the new volumes are deleted even if they are retained.
+// are not retained. Before the point of no return, the new volumes are deleted even if they are retained. AddPartition is undone as well.
 // The Secret is garbage collected with the task, because deleting the Secret would require permission to delete any Secret.
 func (c *Client) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, all bool) error {
 	r, err := c.readObjects(ctx, cluster, t)
@@ -31,7 +31,10 @@ func (c *Client) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *v
 	if err != nil || !all {
 		return err
 	}
-	return c.removeClaims(ctx, r)
+	if err := c.removeClaims(ctx, r); err != nil || r.set == nil {
+		return err
+	}
+	return c.sets.RemovePartition(ctx, &r.set.Set)
 }
 
 func (c *Client) removeClaims(ctx context.Context, r *objects) error {

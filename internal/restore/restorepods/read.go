@@ -68,6 +68,7 @@ func (c *Client) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1a
 	if r.set != nil {
 		s := &r.set.Set
 		o.Set = restore.Set{Exists: true, UID: r.set.SetUID, Replicas: 1, Gated: slices.Contains(s.Spec.Template.Spec.SchedulingGates, gate)}
+		o.Left = o.Left || statefulset.HasAddedPartition(s)
 		o.Set.Generation, o.Set.ObservedGeneration = s.Generation, s.Status.ObservedGeneration
 		if s.Spec.Replicas != nil {
 			o.Set.Replicas = int(*s.Spec.Replicas)

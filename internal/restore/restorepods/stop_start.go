@@ -148,6 +148,19 @@ func (c *Client) StartMembers(ctx context.Context, cluster *model.Cluster, setUI
 	return c.sets.DisownReplicas(ctx, cluster.Key.Namespace, cluster.Key.Name)
 }
 
+// AddPartition makes a deleted pod come back with the current template, whatever its ordinal is. RemoveWorkers undoes the
+// change. A refused request is ignored, because the pod of the highest outdated ordinal gets that template anyway.
+func (c *Client) AddPartition(ctx context.Context, cluster *model.Cluster, setUID string) error {
+	set, err := c.sets.ReadSet(ctx, cluster.Key.Namespace, cluster.Key.Name)
+	if err != nil || set == nil || set.SetUID != setUID {
+		return err
+	}
+	if err := c.sets.AddPartition(ctx, &set.Set); !kubeclient.IsRefusal(err) {
+		return err
+	}
+	return nil
+}
+
 // MarkUnfinished records on the StatefulSet which task has not finished its restore. An empty name removes the record. A refused request is ignored,
 // so that the task can still end.
 func (c *Client) MarkUnfinished(ctx context.Context, cluster *model.Cluster, task string) error {

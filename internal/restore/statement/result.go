@@ -9,18 +9,14 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 )
 
-// A successful restore can leave two surprises, which its last message mentions. Clients may be unable to connect until the pods are ready,
+// A successful restore can leave two surprises, which its last message mentions. Some pods may not be ready yet,
 // and the manifest may still let members without data bootstrap a cluster.
 
-// DescribeReadiness names the serving members whose pods are not ready. The task does not wait for these pods, because a readiness probe may have a
-// delay of minutes.
+// DescribeReadiness names the serving members whose pods are not ready. The task has waited only for the first ready pod.
 func DescribeReadiness(v *restore.View) string {
 	var unready []string
-	isAnyReady := false
 	for _, m := range v.Members {
-		live := v.Live[m.Name]
-		isAnyReady = isAnyReady || live.Ready
-		if live.Serves && !live.Ready {
+		if live := v.Live[m.Name]; live.Serves && !live.Ready {
 			unready = append(unready, m.NameOfPod())
 		}
 	}
@@ -28,9 +24,6 @@ func DescribeReadiness(v *restore.View) string {
 		return ""
 	}
 	command := advice.Kubectl("wait --for=condition=Ready --timeout=5m pod", unready...).In(v.Cluster.Namespace).Quoted()
-	if !isAnyReady {
-		return ". No pod is ready yet, so clients cannot connect through a Service that requires ready pods. To wait for the pods, run " + command
-	}
 	if len(unready) == 1 {
 		return fmt.Sprintf(". Pod %s is not ready yet. To wait for the pod, run %s", unready[0], command)
 	}

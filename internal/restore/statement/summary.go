@@ -133,5 +133,8 @@ func describeDowntime(v *restore.View, s *v1alpha1.RestoreStatement) string {
 		duration = "at least "
 	}
 	duration += estimate.Format(estimateOf(size, v.Set.ReadyTakes, v.Druid))
+	if estimate.IsLongProbeDelay(v.Set.ReadyTakes) {
+		duration += ", including " + estimate.Format(v.Set.ReadyTakes) + " for the pods' probes"
+	}
 	return fmt.Sprintf("%s; longer if volumes are slow to attach. All members stop, and %s", duration, describeVoters(s))
 }

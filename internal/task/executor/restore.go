@@ -31,6 +31,7 @@ type restorer interface {
 	ReadBackup(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, announced model.Snapshot) error
 	StopMembers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string, later []string) error
 	StartMembers(ctx context.Context, c *model.Cluster, setUID string, replicas int) error
+	AddPartition(ctx context.Context, c *model.Cluster, setUID string) error
 	RequestSender(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, request restore.Request) error
 	RequestTargets(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, requests []restore.Request) error
 	RemoveMakers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) error
@@ -104,6 +105,9 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 		if e.view.Unfenced, err = e.restorer.unfenced(ctx, c, e.view.Data); err != nil {
 			return decision.Decision{}, err
 		}
+	}
+	if err := e.guardStartedMembers(ctx); err != nil {
+		return decision.Decision{}, err
 	}
 	if decide.HasLostData(&e.view) {
 		e.view.Copies = e.listCopies(ctx)
@@ -206,7 +210,7 @@ func (e *restoreEngine) conclude(ctx context.Context, d decision.Decision) (v1al
 	if d.Kind == decision.KindRefuse && e.view.StoppedReplicas == 0 && !e.view.Started {
 		return v1alpha1.TaskRejected, nil // The task has only read data, and has not changed the cluster.
 	}
-	if finalPhase(d) == v1alpha1.TaskSucceeded && e.view.VolumesRecorded { // Otherwise the new volumes stay retained.
+	if hasRightData(d) && e.view.VolumesRecorded { // Otherwise the new volumes stay retained.
 		if err := e.restorer.ReleaseVolumes(ctx, e.c, e.t); err != nil {
 			return "", err
 		}
@@ -218,7 +222,7 @@ func (e *restoreEngine) conclude(ctx context.Context, d decision.Decision) (v1al
 			e.setVerified(metav1.ConditionTrue, v1alpha1.TaskReasonSucceeded, "every member serves the restored data, and has accepted a write")
 		}
 	}
-	if finalPhase(d) == v1alpha1.TaskSucceeded && !e.view.VolumesRecorded {
+	if hasRightData(d) && !e.view.VolumesRecorded {
 		e.finishUnrestoredMembers()
 	}
 	if err := e.errorOrLeftover("warning", "doctor does not repeat the warnings of this task", e.markUnfinished(ctx, d)); err != nil {
@@ -229,6 +233,11 @@ func (e *restoreEngine) conclude(ctx context.Context, d decision.Decision) (v1al
 	}
 	e.dropUsed()
 	return finalPhase(d), nil
+}
+
+// hasRightData reports whether a task ends with the intended data in the members, even if clients cannot connect.
+func hasRightData(last decision.Decision) bool {
+	return finalPhase(last) == v1alpha1.TaskSucceeded || last.Reason == v1alpha1.TaskReasonPodsNotReady
 }
 
 // restoreStatus returns status.restore, which is created if necessary.

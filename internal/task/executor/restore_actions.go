@@ -28,7 +28,7 @@ func (e *restoreEngine) actions() map[step.Name]func(context.Context, step.Step)
 		step.SuspendDruid:  e.suspendDruid,
 		step.ReleaseDruid:  e.releaseDruid,
 		step.CreatePod:     e.createPod,
-		step.DeletePod:     func(ctx ctx, s chosen) error { return e.pods.DeletePod(ctx, t.Namespace, podOf(c, s.Member), s.UID) },
+		step.DeletePod:     e.replacePod,
 		step.CompareHashes: e.namingLoginFix(e.compareWithSource),
 		step.ProbeWrites:   e.namingLoginFix(func(ctx ctx, _ chosen) error { return e.databases.probeWrites(ctx, c, probeKey+string(t.UID)) }),
 		step.ReleaseMember: func(ctx ctx, s chosen) error { return r.ReleasePlaced(ctx, c, t, s.Member) },

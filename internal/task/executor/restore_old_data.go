@@ -83,7 +83,7 @@ func (e *restoreEngine) markUnfinished(ctx context.Context, last decision.Decisi
 	case !e.view.HasStoppedMembers() && !e.view.Started: // The task has not changed the cluster.
 	case decide.MustStayVisible(&e.view, last.Reason):
 		return e.restorer.MarkUnfinished(ctx, e.c, e.t.Name)
-	case finalPhase(last) == v1alpha1.TaskSucceeded && e.c.Set.Value.UnfinishedRestore != "":
+	case hasRightData(last) && e.c.Set.Value.UnfinishedRestore != "":
 		return e.restorer.MarkUnfinished(ctx, e.c, "")
 	}
 	return nil

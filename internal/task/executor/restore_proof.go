@@ -36,7 +36,7 @@ func liveStateOf(m *model.Member, objects *restore.Objects, now time.Time) resto
 		Denied: live.Refused, LoginNeedsQuorum: live.LoginUnanswered, Ready: pod.Ready == "True", Stuck: pod.Stuck(),
 		ClusterID: m.ClusterID.Value, Revision: m.Revision.Value, AppliedIndex: m.RaftAppliedIndex.Value, NeedsPassword: live.NeedsLogin,
 	}
-	l.Held = m.Held
+	l.Held, l.Unready, l.RunningSince = m.Held, nameUnreadyPart(&pod), pod.Etcd.Since
 	for _, entry := range live.List {
 		l.Listed = append(l.Listed, entry.ID)
 	}
@@ -59,6 +59,19 @@ func liveStateOf(m *model.Member, objects *restore.Objects, now time.Time) resto
 		l.IsSilent = l.NotAsked && now.Sub(pod.Etcd.Since) > restore.TransientErrorTimeout
 	}
 	return l
+}
+
+// nameUnreadyPart names what keeps a pod from being ready. It returns an empty string if the pod's status does not show that.
+func nameUnreadyPart(pod *model.Pod) string {
+	switch {
+	case pod.Etcd.Name != "" && !pod.Etcd.Ready:
+		return "container " + pod.Etcd.Name
+	case pod.Other.Name != "":
+		return "container " + pod.Other.Name
+	case pod.Gate != "":
+		return "readiness gate " + pod.Gate
+	}
+	return ""
 }
 
 // refusingIfDenied wraps an action. If a missing permission, a quota or a policy keeps denying the step, and the restore can still be

@@ -50,21 +50,31 @@ func (e *rollEngine) guardedPods(next step.Step) (pods []string) {
 
 // updateGuard records the guarded pods, to be saved with the decision.
 func (e *rollEngine) updateGuard(ctx context.Context, next step.Step) error {
-	st := &e.t.Status
-	if st.Workload == nil {
+	if e.t.Status.Workload == nil {
 		return nil
 	}
-	before, now := st.Workload.GuardedPods, e.guardedPods(next)
-	st.Workload.GuardedPods = now
+	var toBeDeleted []string
 	for _, m := range e.view.Members {
-		pod := podOf(e.c, m.Name)
-		freed := slices.Contains(before, pod) && !slices.Contains(now, pod)
-		toBeDeleted := !m.Wanted || (e.view.Workload.RollingUpdate && !m.Pod.Current)
-		if freed && m.Pod.Exists && toBeDeleted {
-			if err := e.save(ctx, st.Phase, st.Step, st.Reason, st.Message); err != nil {
+		isOutdated := e.view.Workload.RollingUpdate && !m.Pod.Current
+		if m.Pod.Exists && (!m.Wanted || isOutdated) {
+			toBeDeleted = append(toBeDeleted, podOf(e.c, m.Name))
+		}
+	}
+	return e.setGuardedPods(ctx, e.guardedPods(next), toBeDeleted)
+}
+
+// setGuardedPods changes the guarded pods. toBeDeleted lists the pods that the StatefulSet controller wants to delete.
+// If one of those pods is no longer guarded, the status is saved at once, and that controller is told to retry.
+func (p *pass) setGuardedPods(ctx context.Context, pods, toBeDeleted []string) error {
+	st := &p.t.Status
+	before := st.Workload.GuardedPods
+	st.Workload.GuardedPods = pods
+	for _, pod := range toBeDeleted {
+		if slices.Contains(before, pod) && !slices.Contains(pods, pod) {
+			if err := p.save(ctx, st.Phase, st.Step, st.Reason, st.Message); err != nil {
 				return err
 			}
-			e.guard.resumeRollout(ctx, e.c.Key, pod)
+			p.guard.resumeRollout(ctx, p.c.Key, pod)
 			break
 		}
 	}

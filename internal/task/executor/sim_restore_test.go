@@ -358,6 +358,8 @@ func (r *simRestore) RemoveMakers(_ context.Context, _ *model.Cluster, _ *v1alph
 	})
 }
 
+func (*simRestore) AddPartition(context.Context, *model.Cluster, string) error { return nil }
+
 func (*simRestore) awaitElection(context.Context, model.Key) {}
 
 func (*simRestore) hasSeenNoElection(model.Key) bool { return false }

@@ -281,4 +281,6 @@ const (
 	TaskReasonOwnerNotPaused = "OwnerNotPaused"
 	// TaskReasonNotRestored means that a member is running with data other than the restored data.
 	TaskReasonNotRestored = "NotRestored"
+	// TaskReasonPodsNotReady means that the members serve the right data, but none of their pods has become ready.
+	TaskReasonPodsNotReady = "PodsNotReady"
 )
