@@ -92,6 +92,8 @@ linters:
       # A property of a mount, a permission and a request each have two values.
       - linters: [kubeapilinter]
         text: 'nobools: .*(Volume\.ReadOnly|EtcdMemberTaskSpec\.(AllowDowntime|CompareFirst|Finish|Force)|RollVolumes\.(Renew|KeepTemplate)|TaskWorkload\.(KeepTemplate|Partial)|Defragment\.Disarm|Upgrade\.SameRepository|Replace\.(Fenced|AllowDataLoss)|RestoreChoice\.(Requested|Recommended|AllowDataLoss)|RestoreArchive\.(VolumeSnapshot|Final|Pending)|RestoreEnds\.Pending|RestoreData\.(Empty|Stopped|Removed|Learner|Alarmed|Served|V2Keys|Superseded|Inconsistent|WithoutLog)|Restore\.(CompareBackup|NewCluster|ReadOlderArchives|VerifyOnly|Rehearse|ScheduledClaim|AllowDataLoss|FromBackup|ScaledToZero|HasArchives))'
+      - linters: [kubeapilinter]
+        text: 'nobools: .*(RestoreSnapshot\.Newest|RestoreRehearsal\.EmptyDir|RestoreData\.AuthEnabled)'
       # What the observer has concluded is marked, or it is not.
       - linters: [kubeapilinter]
         text: 'nobools: .*(\.Reconstructed|Observation\.StateUnconfirmed|Restoration\.Writes(MayBe)?Lost)'
@@ -100,7 +102,7 @@ linters:
         text: 'nodurations: .*(Soak|MaxDowntime|ProgressDeadline|TTLAfterFinished|CompactAfter|SamplingInterval|LongestGap|LongestUnobserved)'
       # No field of a status has the empty string as a value, so it need not differ from an absent one.
       - linters: [kubeapilinter]
-        text: 'optionalfields: .*(EtcdMemberStatus|Snapshot|Restoration|Defragmentation|Volume|Transition|Observation|MemberActionStatus|MemberActionPolicy|Publisher|EtcdMemberTaskStatus|TaskMemberStatus|TaskStep|TaskArchive|TaskEvidence|TaskRestore|RestoreData|RestoreBackup|RestoreConsent|RestoreEnds)\.\w+ has a valid zero value \(""\)'
+        text: 'optionalfields: .*(EtcdMemberStatus|Snapshot|Restoration|Defragmentation|Volume|Transition|Observation|MemberActionStatus|MemberActionPolicy|Publisher|EtcdMemberTaskStatus|TaskMemberStatus|TaskStep|TaskArchive|TaskEvidence|TaskRestore|RestoreData|RestoreBackup|RestoreConsent|RestoreEnds|RestoreSnapshot|RestoreRehearsal)\.\w+ has a valid zero value \(""\)'
       # These count from 1, or 0 says the same as an absent field.
       - linters: [kubeapilinter]
         text: 'optionalfields: .*(Restore(Backup|Made)\.Keys|RestoreData\.Unapplied|Observation\.(Defragmentation\w+|Restorations)|ObservedGeneration|Revision|EndRevision|Term|Index|AppliedIndex|HashRevision) has a valid zero value \(0\)'

@@ -27,7 +27,7 @@ func ArchiveDirOf(index int) string {
 // RoleSource labels the worker that builds the new data. Only that worker accepts a snapshot file.
 const RoleSource = "source"
 
-// FetchedFile is the name of a link to the copy of a snapshot that was read as the snapshot's owner.
+// FetchedFile is the name of the copy of a snapshot that was read as the snapshot's owner.
 const FetchedFile = ".fetched"
 
 // PodUIDVariable is the environment variable with the UID of the sender's worker. The UID distinguishes a restarted container from a new
@@ -139,6 +139,8 @@ type Checksums struct {
 	// Compacted is the compact revision, and Auth is a checksum of the users and the roles.
 	Compacted int64  `json:"compacted,omitempty"`
 	Auth      string `json:"auth,omitempty"`
+	// AuthEnabled is true if authentication is switched on. Both facts about authentication are known even if the keys were not read.
+	AuthEnabled bool `json:"authEnabled,omitempty"`
 }
 
 // MaxKnownIDs and MaxTerms limit the lists in a worker's report.
@@ -177,6 +179,8 @@ type Job struct {
 	Snapshot bool   `json:"snapshot,omitempty"`
 	Path     string `json:"path,omitempty"`
 	Cluster  string `json:"cluster,omitempty"`
+	// Before, unless it is zero, restricts that choice to earlier snapshots.
+	Before time.Time `json:"before,omitzero"`
 	// Damaged is true if the data at From is corrupt and must be recovered. AllowLoss allows a partial recovery. AddLog is true if the WAL
 	// at From is applied to the snapshot.
 	Damaged   bool `json:"damaged,omitempty"`
@@ -227,9 +231,11 @@ type Made struct {
 	Log  string `json:"log,omitempty"`
 	// Snapshot has the name and the time of the file that the worker has read from a PVC.
 	Snapshot string `json:"snapshot,omitempty"`
-	// File is the path of that file on the PVC. Rehearsed is true if etcd has started on the new data.
-	File      string `json:"file,omitempty"`
-	Rehearsed bool   `json:"rehearsed,omitempty"`
+	// Choice describes that file, also if the worker has refused it. The location is a path on the PVC.
+	Choice *v1alpha1.RestoreSnapshot `json:"choice,omitempty"`
+	// Rehearsed is true if etcd has started on the new data. EtcdVersion is the version of that etcd.
+	Rehearsed   bool   `json:"rehearsed,omitempty"`
+	EtcdVersion string `json:"etcdVersion,omitempty"`
 	// LogEnd is the last entry of that WAL which was applied. It is 0 if the WAL did not continue the snapshot.
 	LogEnd uint64 `json:"logEnd,omitempty"`
 	// From describes the source, including the writes from the WAL.

@@ -26,6 +26,8 @@ type Objects struct {
 	Scheduled *model.ScheduledSnapshot
 	// ScheduledClaim is the PVC to which that CronJob saves. It is set only if the request has to name that PVC.
 	ScheduledClaim string
+	// Schedule is the CronJob that saves to the directory in which a rehearsal has chosen its snapshot, or nil.
+	Schedule *model.SnapshotSchedule
 	// ArchiveReaders has the workers that survey archives, by the name of the archive.
 	ArchiveReaders map[string]Worker
 	// MissingSnapshotClaim names a PVC that the plugin has yet to create from the requested VolumeSnapshot. It is empty if no PVC is missing.
@@ -173,6 +175,8 @@ type Worker struct {
 	OldVolumesOf string
 	// IsSmall is true if the pod was created for a trial, and may have fewer resources than a member.
 	IsSmall bool
+	// HasEmptyDir is true if a rehearsal builds the data in an emptyDir instead of a new volume.
+	HasEmptyDir bool
 	// IsMute is true if the pod would answer in its log, and the log cannot be read.
 	IsMute bool
 

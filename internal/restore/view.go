@@ -30,6 +30,8 @@ type View struct {
 	Confirmed bool
 	// AllowDowntime is true if the user lets the task stop a cluster that has a quorum.
 	AllowDowntime bool
+	// IsCommandGone is true if the command that has created an unconfirmed task has long given no sign of life.
+	IsCommandGone bool
 	// IsPlan is true if the user only wants to see what the task would do.
 	IsPlan bool
 	// Adopted is true if the task names EtcdMembers, and false if the task names PVCs. For a fresh cluster, only EtcdMembers prove the intended size.
@@ -71,6 +73,8 @@ type View struct {
 	OldCluster *v1alpha1.RestoreOldCluster
 	// Backup is the result of reading the latest backup. It is nil if the backup was not read.
 	Backup *v1alpha1.RestoreBackup
+	// Snapshot is the snapshot that was chosen on a PVC, or that the user uploads. It is nil while that is unknown.
+	Snapshot *v1alpha1.RestoreSnapshot
 	// Rehearsal is the recorded result of a rehearsal. It is nil until then.
 	Rehearsal *v1alpha1.RestoreRehearsal
 	// FromBackup is true if the backup is recorded as the source.

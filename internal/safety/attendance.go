@@ -10,6 +10,8 @@ const (
 	AttendEvery = 5 * time.Second
 	// abandonedAfter is the age of the annotation at which the command counts as stopped.
 	abandonedAfter = 15 * time.Second
+	// goneAfter is the age at which a task ends although no other task waits. A busy API server must not end the task of a running command.
+	goneAfter = 45 * time.Second
 	// clockTolerance covers the error in a command's estimate of the API server's clock.
 	clockTolerance = 2 * time.Second
 )
@@ -34,6 +36,11 @@ func (a Attendance) time() (_ time.Time, isKnown bool) {
 func (a Attendance) IsAbandoned(now time.Time) bool {
 	at, isKnown := a.time()
 	return isKnown && now.Sub(at) > abandonedAfter
+}
+
+// IsGone is like IsAbandoned, but allows more time.
+func (a Attendance) IsGone(now time.Time) bool {
+	return a.IsAbandoned(now.Add(abandonedAfter - goneAfter))
 }
 
 // IsSilentSince reports whether the command of an unconfirmed restore has given no sign since a time. That command may have just been killed.

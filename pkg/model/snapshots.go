@@ -20,12 +20,6 @@ type SnapshotSchedule struct {
 	Due time.Time
 }
 
-// IsLate reports whether the snapshot that is due should have been saved by now. A Job needs time to start and to save a large snapshot, so
-// a snapshot may be late by 10 minutes, or by a tenth of the interval.
-func (s SnapshotSchedule) IsLate(now time.Time) bool {
-	return !s.Due.IsZero() && now.Sub(s.Due) > max(10*time.Minute, s.Interval/10)
-}
-
 // FailedJob is a Job that has not saved its snapshot.
 type FailedJob struct {
 	// Pod is the name of the Job's pod. It is empty if only a log file is known.

@@ -23,7 +23,7 @@ var mayImport = map[string][]string{
 	"docs/findings":                          {},
 	"docs/reference":                         {},
 	"hack/chart":                             {"internal/install/installscope", "internal/install/manifests", "internal/version"},
-	"hack/deploy":                            {"hack/image/images", "internal/install", "internal/kube/kubeapi", "internal/kube/kubeclient"},
+	"hack/deploy":                            {"hack/image/images", "internal/install", "internal/kube/kubeapi", "internal/kube/kubeclient", "internal/util/plural"},
 	"hack/docs":                              {"internal/agent", "internal/cli"},
 	"hack/image":                             {"hack/image/images"},
 	"hack/image/images":                      {"internal/version"},
@@ -106,6 +106,7 @@ var mayImport = map[string][]string{
 	"internal/restore/restorepods":           {"internal/data/transfer", "internal/etcd", "internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/nextpod", "internal/kube/placement", "internal/kube/snapshotjob", "internal/kube/statefulset", "internal/kube/volumes", "internal/kube/worker", "internal/restore", "internal/roll/step", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/roll/internal/oracle":          {}, // it checks roll's decisions independently
 	"internal/safety":                        {"internal/safety/history", "pkg/apis", "pkg/model"},
+	"internal/safety/backups":                {"pkg/apis", "pkg/model"},
 	"internal/safety/history":                {"pkg/apis", "pkg/model"},
 	"internal/safety/memberchange":           {"pkg/model"},
 	"internal/screen":                        {},

@@ -1637,6 +1637,13 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
+                      before:
+                        description: before restricts the choice to the snapshots
+                          whose file names have an earlier time. The path must be
+                          a directory.
+                        format: date-time
+                        pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                        type: string
                       claimName:
                         description: claimName is the PersistentVolumeClaim with the
                           snapshot file, in the namespace of the task.
@@ -1751,6 +1758,8 @@ spec:
                       rule: has(self.claimName) == (self.source == 'Claim')
                     - message: path may be set only if source is Claim
                       rule: '!has(self.path) || self.source == ''Claim'''
+                    - message: before may be set only if source is Claim
+                      rule: '!has(self.before) || self.source == ''Claim'''
                     - message: backupOf may be set only if source is Backup
                       rule: '!has(self.backupOf) || self.source == ''Backup'''
                     - message: oldCluster may be set only if newCluster is true
@@ -3100,6 +3109,10 @@ spec:
                                 roles. The field is absent if they were not read.
                               maxLength: 16
                               type: string
+                            authEnabled:
+                              description: authEnabled is true if the data has authentication
+                                switched on.
+                              type: boolean
                             beganAt:
                               description: beganAt is when the cluster of this data
                                 was first started. The field is absent if the log
@@ -3554,6 +3567,12 @@ spec:
                         format: int64
                         minimum: 0
                         type: integer
+                      late:
+                        description: late says which snapshots were overdue when the
+                          backup was read. That fails a task with verifyOnly, but
+                          never stops a restore.
+                        maxLength: 1024
+                        type: string
                       message:
                         description: message explains the state.
                         maxLength: 1024
@@ -3718,6 +3737,10 @@ spec:
                             The field is absent if they were not read.
                           maxLength: 16
                           type: string
+                        authEnabled:
+                          description: authEnabled is true if the data has authentication
+                            switched on.
+                          type: boolean
                         beganAt:
                           description: beganAt is when the cluster of this data was
                             first started. The field is absent if the log has lost
@@ -4222,7 +4245,8 @@ spec:
                     - reason
                     type: object
                   rehearsal:
-                    description: rehearsal is the result of a successful rehearsal.
+                    description: rehearsal is set when etcd has started on the restored
+                      data.
                     properties:
                       ageSeconds:
                         description: ageSeconds is the time from takenAt to the end
@@ -4251,6 +4275,16 @@ spec:
                           and the upload of a file.
                         format: int64
                         type: integer
+                      emptyDir:
+                        description: |-
+                          emptyDir is true if the data was built in an emptyDir, because the members' StorageClass has no provisioner. The duration then
+                          does not predict the duration of a restore.
+                        type: boolean
+                      etcdVersion:
+                        description: etcdVersion is the version of the etcd that has
+                          started, such as 3.6.12.
+                        maxLength: 64
+                        type: string
                       keys:
                         description: keys is the number of keys after etcd has started,
                           excluding deleted keys.
@@ -4291,6 +4325,95 @@ spec:
                     maxLength: 64
                     minLength: 1
                     type: string
+                  snapshot:
+                    description: snapshot describes the snapshot that was chosen on
+                      a PVC, or that the client uploads.
+                    properties:
+                      candidates:
+                        description: candidates lists the files in the snapshot's
+                          directory among which a user must choose, if the snapshot
+                          is damaged or in doubt.
+                        items:
+                          maxLength: 320
+                          type: string
+                        maxItems: 4
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      doubt:
+                        description: 'doubt says why another snapshot may be better:
+                          LowerRevision, FewerKeys, Disputed or SeveralOrigins.'
+                        enum:
+                        - LowerRevision
+                        - FewerKeys
+                        - Disputed
+                        - SeveralOrigins
+                        type: string
+                      doubtSince:
+                        description: doubtSince is when the first snapshot with the
+                          lower revision or the fewer keys was saved.
+                        format: date-time
+                        pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                        type: string
+                      fault:
+                        description: fault says why the snapshot fails a verification.
+                          The field is absent if the snapshot passes, and for a task
+                          that restores the cluster.
+                        maxLength: 2048
+                        type: string
+                      intervalSeconds:
+                        description: intervalSeconds is the time between the newest
+                          snapshots. The field is absent unless these snapshots are
+                          evenly spaced.
+                        format: int64
+                        minimum: 1
+                        type: integer
+                      location:
+                        description: location names the snapshot, in the form of the
+                          plugin's --from.
+                        maxLength: 2048
+                        type: string
+                      message:
+                        description: message explains the state, or else the doubt.
+                        maxLength: 1024
+                        type: string
+                      newest:
+                        description: newest is true if the snapshot was chosen as
+                          the cluster's newest in a directory. Only such a snapshot
+                          can be late.
+                        type: boolean
+                      origin:
+                        description: origin distinguishes clusters that have the same
+                          name. Only a bucket records the origin.
+                        maxLength: 256
+                        type: string
+                      sha256:
+                        description: sha256 is the checksum of the whole file, as
+                          sha256sum prints it. Only a verification sets the field.
+                        maxLength: 64
+                        type: string
+                      state:
+                        description: state is Sound, Corrupt, or Lost if there is
+                          no snapshot. The field is absent if the snapshot was not
+                          checked when it was chosen.
+                        enum:
+                        - Sound
+                        - Corrupt
+                        - Lost
+                        - InUse
+                        - Unknown
+                        type: string
+                      takenAt:
+                        description: takenAt is the time in the name that the plugin
+                          has given to the file.
+                        format: date-time
+                        pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                        type: string
+                      warning:
+                        description: warning describes a doubt that is too old to
+                          fail a verification.
+                        maxLength: 2048
+                        type: string
+                    type: object
                   snapshotOwner:
                     description: |-
                       snapshotOwner is the user ID with which a snapshot on a PVC is read, if etcd's user lacks permission. If the field is absent, the
@@ -4386,6 +4509,14 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                  verdict:
+                    description: verdict is Passed or Failed when a task with verifyOnly
+                      has ended. The field is absent if the task has ended without
+                      checking the backup.
+                    enum:
+                    - Passed
+                    - Failed
+                    type: string
                   version:
                     description: version is the cluster's minor version of etcd, such
                       as 3.6. The field is absent if the version is unknown.

@@ -122,8 +122,8 @@ mutants:
 - rule: 2
   description: a campaign disrupts two clusters of a namespace
   file: internal/task/campaign/assess.go
-  old: 'task.Holder(others)'
-  new: 'task.Holder(others[:0])'
+  old: 'task.WithoutVerifications(others)'
+  new: 'others[:0]'
   tests:
   - {package: ./internal/task/campaign, run: '^TestAssess$'}
 - rule: 2
@@ -352,7 +352,7 @@ mutants:
   - {package: ./internal/controller/core, run: '^TestRemoval$'}
 - rule: 7
   description: the newest snapshot of several clusters is chosen
-  file: internal/data/snapshots/read.go
+  file: internal/data/snapshots/doubt.go
   old: 'len(each) > 1'
   new: 'false'
   tests:
@@ -772,8 +772,8 @@ mutants:
   - {package: ./internal/task/campaign, run: '^TestRefusedClusterIsNotDone$'}
 - rule: 12
   description: a suspended schedule passes the verification
-  file: internal/cli/backupcmd/backup_snapshots.go
-  old: 'case s.Suspended:'
+  file: internal/safety/backups/late.go
+  old: 'case s != nil && s.Suspended:'
   new: 'case false:'
   tests:
   - {package: ./internal/cli/backupcmd, run: '^TestVerifyChecksTheSchedule$'}

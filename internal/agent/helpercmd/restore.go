@@ -110,5 +110,8 @@ func (r *restorer) fail(err error) error {
 	if denied := (*rebuild.OwnerError)(nil); errors.As(err, &denied) {
 		made.Owner = denied.Owner
 	}
+	if unfit := (*rebuild.ChoiceError)(nil); errors.As(err, &unfit) {
+		made.Choice = unfit.Choice
+	}
 	return errors.Join(err, r.write(made))
 }

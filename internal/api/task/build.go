@@ -32,7 +32,7 @@ func New(cluster model.Key, members []v1alpha1.TaskMember, config v1alpha1.TaskC
 	t := &v1alpha1.EtcdMemberTask{
 		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.EtcdMemberTaskKind.Kind,
 		Namespace:    cluster.Namespace,
-		GenerateName: cluster.Name + "-" + typ.Command() + "-",
+		GenerateName: cluster.Name + "-" + cmp.Or(VerificationKind(config), typ.Command()) + "-",
 		Labels:       map[string]string{v1alpha1.LabelPartOf: cluster.Name, v1alpha1.LabelManagedBy: v1alpha1.ManagedBy},
 		Spec: v1alpha1.EtcdMemberTaskSpec{
 			ClusterRef: v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKind(cluster.Kind), Name: cluster.Name},

@@ -12,10 +12,6 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/duration"
 	"k8s.io/cli-runtime/pkg/printers"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -29,11 +25,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/druid"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/snapshotjob"
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -42,6 +36,7 @@ type snapshotReadOptions struct {
 	*invocation.Factory
 	text, image string
 	s3          sharedflags.S3Flags
+	before      sharedflags.Before
 
 	cluster  sharedflags.ClusterArg
 	from     location.Location
@@ -92,62 +87,6 @@ func (o *snapshotReadOptions) unknownLocationError() error {
 	return errors.New("the location of the snapshots is unknown. Set --from, or name a cluster that has a snapshot CronJob")
 }
 
-// checkSchedule returns an error if the CronJob that saves to the verified location is suspended, or if the newest snapshot is late. The
-// schedule does not matter for a file that the user has named.
-func (o *snapshotReadOptions) checkSchedule(ctx context.Context, newest snapshots.Snapshot) error {
-	s, now := o.schedule, o.ServerNow()
-	if _, file := o.from.Split(); file != "" || newest.Time.IsZero() {
-		return nil
-	}
-	if o.from != s.To {
-		return o.checkInterval(ctx, newest)
-	}
-	if newest.Origin != "" && s.Origin != "" && snapshotjob.OriginsDiffer(newest.Origin, s.Origin) {
-		o.Warn("CronJob %s has not saved a snapshot there yet. This snapshot has the origin %s, but the CronJob has %s", s.CronJob, newest.Origin, s.Origin)
-	}
-	switch age := duration.HumanDuration(now.Sub(newest.Time)); {
-	case s.Suspended:
-		return fmt.Errorf("CronJob %s is suspended, and the newest snapshot is %s old. To resume the CronJob, run: %s", s.CronJob, age,
-			advice.Kubectl("patch cronjob", s.CronJob).In(s.Cluster.Namespace).With("-p", `{"spec":{"suspend":false}}`))
-	case s.IsLate(newest.Time, now) && !o.isStopped(ctx, s.Cluster):
-		return fmt.Errorf("the newest snapshot is %s old, but CronJob %s has the schedule %q. To find the cause, run %s",
-			age, s.CronJob, s.Cron, advice.Plugin("doctor").For(s.Cluster).Quoted())
-	}
-	return nil
-}
-
-// checkInterval is checkSchedule for a location that no readable CronJob saves to. The snapshots' own times then show the schedule.
-func (o *snapshotReadOptions) checkInterval(ctx context.Context, newest snapshots.Snapshot) error {
-	if o.scheduleDenied != nil && newest.Interval() == 0 {
-		o.Warn("the check for a late snapshot is skipped: %v", o.scheduleDenied)
-	}
-	if newest.Interval() == 0 {
-		return nil
-	}
-	now := o.ServerNow()
-	if !newest.IsLate(now) || o.isStopped(ctx, model.Key{Kind: o.cluster.Kind, Name: newest.Cluster}) {
-		return nil
-	}
-	return fmt.Errorf("the newest snapshot is %s old, but the last snapshots were saved every %s. Check the CronJob or timer that saves them. "+
-		"To verify only the data, name the file in --from", duration.HumanDuration(now.Sub(newest.Time)), duration.HumanDuration(newest.Interval()))
-}
-
-// isStopped reports whether a cluster of the current namespace is known to have zero replicas. No snapshot can be taken of such a cluster.
-func (o *snapshotReadOptions) isStopped(ctx context.Context, key model.Key) bool {
-	api, namespace, err := o.Clients()
-	if err != nil {
-		return false
-	}
-	key.Namespace = namespace
-	ctx, cancel := context.WithTimeout(ctx, sharedflags.OptionalRequestTimeout)
-	defer cancel()
-	c, _, err := adopt.Resolve(ctx, api.Dynamic, key)
-	if apierrors.IsForbidden(err) {
-		o.Warn("the check for a stopped cluster is skipped: %v", err)
-	}
-	return err == nil && c.Replicas == 0
-}
-
 // explainMissingLocation returns the error for a cluster without a known location of snapshots.
 func (o *snapshotReadOptions) explainMissingLocation(ctx context.Context) error {
 	if api, namespace, err := o.Clients(); err == nil && o.cluster.Name != "" && o.cluster.Kind != model.KindStatefulSet {
@@ -164,61 +103,67 @@ func (o *snapshotReadOptions) explainMissingLocation(ctx context.Context) error 
 
 var errWhichSnapshot = fmt.Errorf("name a cluster, or a file in --from; '%s' shows both", advice.Plugin("backup list"))
 
-// read lists the snapshots, or verifies the newest snapshot.
-func (o *snapshotReadOptions) read(ctx context.Context, reading snapshotjob.Reading) (found []snapshots.Snapshot, err error) {
-	dir, file := o.from.Split()
-	var selection snapshots.Selection
-	switch o.from.Kind {
-	case location.Claim:
-		found, err = o.readClaim(ctx, reading)
-		if parent, name := o.from.Parent(); len(found) == 1 && found[0].Name == name {
-			dir = parent
-		}
-	case location.Bucket:
-		o.s3.Inherit(o.Factory, o.schedule, dir)
-		b, err := o.s3.Open(ctx, o.Factory, dir)
+// open returns the snapshots of a bucket or of a local path, and their directory. scratch is a directory for downloads.
+func (o *snapshotReadOptions) open(ctx context.Context, scratch string) (s snapshots.Selection, dir location.Location, err error) {
+	if o.from.Kind == location.File {
+		info, err := os.Stat(o.from.Path)
 		if err != nil {
-			return nil, err
-		}
-		if file == "" {
-			file = b.Resolve(ctx)
-			dir = b.Dir
-		}
-		if file == "" && o.cluster.Name == "" && reading == snapshotjob.Verify {
-			return nil, errWhichSnapshot
-		}
-		scratch, err := os.MkdirTemp("", "etcdmember-verify-")
-		if err != nil {
-			return nil, fmt.Errorf("making a directory for the snapshot: %w", err)
-		}
-		defer os.RemoveAll(scratch)
-		selection = snapshots.InBucket(b, o.cluster.Name, file, scratch)
-		if dir == o.schedule.To {
-			selection = selection.Preferring(o.schedule.Origin)
-		}
-	default:
-		info, missing := os.Stat(o.from.Path)
-		if missing != nil {
-			return nil, fmt.Errorf("--from: %w", missing)
+			return s, dir, fmt.Errorf("--from: %w", err)
 		}
 		if dir = o.from; !info.IsDir() {
 			dir.Path = filepath.Dir(dir.Path)
 		}
-		selection, err = snapshots.AtPath(o.from.Path, o.cluster.Name)
+		s, err = snapshots.AtPath(o.from.Path, o.cluster.Name)
+		return s, dir, err
 	}
-	if err == nil && o.from.Kind != location.Claim {
-		found, err = selection.Read(ctx, reading == snapshotjob.Verify)
+	dir, file := o.from.Split()
+	o.s3.Inherit(o.Factory, o.schedule, dir)
+	b, err := o.s3.Open(ctx, o.Factory, dir)
+	if err != nil {
+		return s, dir, err
+	}
+	if file == "" {
+		file = b.Resolve(ctx)
+		dir = b.Dir
+	}
+	if file == "" && o.cluster.Name == "" && scratch != "" {
+		return s, dir, errWhichSnapshot
+	}
+	if s = snapshots.InBucket(b, o.cluster.Name, file, scratch); dir == o.schedule.To {
+		s = s.Preferring(o.schedule.Origin)
+	}
+	return s, dir, nil
+}
+
+// list returns the snapshots with their locations.
+func (o *snapshotReadOptions) list(ctx context.Context) (found []snapshots.Snapshot, err error) {
+	var dir location.Location
+	if o.from.Kind == location.Claim {
+		found, dir, err = o.readClaim(ctx, snapshotjob.List)
+	} else {
+		var selection snapshots.Selection
+		if selection, dir, err = o.open(ctx, ""); err == nil {
+			found, err = selection.List(ctx)
+		}
 	}
 	for i, s := range found {
-		if s.Name != "" {
-			found[i].Location = dir.Join(s.Name).String()
-		}
+		found[i].Location = dir.Join(s.Name).String()
 	}
 	return found, err
 }
 
-// readClaim reads the PVC with a Job, and deletes the Job afterwards.
-func (o *snapshotReadOptions) readClaim(ctx context.Context, reading snapshotjob.Reading) (found []snapshots.Snapshot, err error) {
+// readClaim returns what a Job has read on the PVC, and the directory of these snapshots.
+func (o *snapshotReadOptions) readClaim(ctx context.Context, reading snapshotjob.Reading) ([]snapshots.Snapshot, location.Location, error) {
+	dir, _ := o.from.Split()
+	found, err := o.runReadingJob(ctx, reading)
+	if parent, name := o.from.Parent(); len(found) == 1 && found[0].Name == name {
+		dir = parent
+	}
+	return found, dir, err
+}
+
+// runReadingJob reads the PVC with a Job, and deletes the Job afterwards.
+func (o *snapshotReadOptions) runReadingJob(ctx context.Context, reading snapshotjob.Reading) (found []snapshots.Snapshot, err error) {
 	api, namespace, err := o.Clients()
 	if err != nil {
 		return nil, err
@@ -228,6 +173,7 @@ func (o *snapshotReadOptions) readClaim(ctx context.Context, reading snapshotjob
 	}
 	jobs := snapshotjob.New(api)
 	s := &snapshotjob.Snapshots{Cluster: model.Key{Namespace: namespace, Kind: cmp.Or(o.cluster.Kind, model.KindStatefulSet), Name: o.cluster.Name}, Reading: reading}
+	s.Before = o.before.Time
 	if err := useClaim(ctx, api, s, o.from); err != nil {
 		return nil, err
 	}
@@ -284,49 +230,6 @@ func printSnapshotsTo(r *printing.Results, found []snapshots.Snapshot) error {
 	return printSnapshots(r.Out, p, found)
 }
 
-// verify checks the newest snapshot and prints the result.
-func (o *snapshotReadOptions) verify(ctx context.Context, out *printing.Results) (err error) {
-	if err := out.Validate(); err != nil {
-		return err
-	}
-	if o.cluster.Name == "" && o.from.Kind == location.Bucket && o.from.Path == "" {
-		return errWhichSnapshot
-	}
-	found, err := o.read(ctx, snapshotjob.Verify)
-	if err != nil || len(found) != 1 {
-		return cmp.Or(err, fmt.Errorf("reading %s returned %d results instead of one", o.from, len(found)))
-	}
-	s := found[0]
-	if *out.Flags.OutputFormat == "" {
-		err = printer.WriteBackup(o.Out, asBackup(s))
-	} else {
-		err = printSnapshotsTo(out, found)
-	}
-	fault := o.checkSchedule(ctx, s)
-	if s.Message != "" {
-		fault = errors.Join(fault, fmt.Errorf("%s: %s", cmp.Or(s.Location, o.from.String()), s.Message))
-	}
-	if fault != nil {
-		return errors.Join(err, invocation.ExitWith(invocation.ExitFindings, fault))
-	}
-	return err
-}
-
-// asBackup converts a snapshot, so that snapshots and etcd-druid's backups are printed in the same way.
-func asBackup(s snapshots.Snapshot) *v1alpha1.RestoreBackup {
-	b := &v1alpha1.RestoreBackup{State: s.State, Revision: s.Revision, Message: cmp.Or(s.Message, "the checksum and every page of "+s.Location+" are valid")}
-	if s.Keys != nil {
-		b.Keys, b.DBSize = *s.Keys, resource.NewQuantity(s.Size, resource.BinarySI)
-	}
-	if len(s.Alarms) > 0 {
-		b.Alarms = &s.Alarms
-	}
-	if !s.Time.IsZero() {
-		b.TakenAt = &metav1.Time{Time: s.Time}
-	}
-	return b
-}
-
 func newBackupListCommand(f *invocation.Factory) *cobra.Command {
 	o, output, noHeaders := &snapshotReadOptions{Factory: f}, &printing.Flags{}, false
 	cmd := &cobra.Command{
@@ -337,7 +240,7 @@ that look like snapshots, including snapshots of k3s, RKE2 and Talos.
 
 TAKEN (in UTC) and REVISION come from the file names. To check the data, use 'backup verify'. LOCATION is the value to pass to
 'restore --from'. ORIGIN distinguishes clusters with the same name, and is recorded only in buckets. The origin is either the name
-and UID of the namespace, or etcd's cluster ID.
+and UID of the namespace, or etcd's cluster ID. KEYS is the number of keys that was recorded with the snapshot.
 
 A bucket is read from this machine, which works without Kubernetes. A PVC is read by a Job, so you need permission to create Jobs
 and to read logs.
@@ -362,7 +265,7 @@ Exit codes:
 			if o.from.Kind == "" {
 				return o.explainMissingLocation(cmd.Context())
 			}
-			found, err := o.read(cmd.Context(), snapshotjob.List)
+			found, err := o.list(cmd.Context())
 			switch {
 			case err != nil:
 				return err
@@ -383,13 +286,17 @@ Exit codes:
 }
 
 func writeSnapshots(w io.Writer, found []snapshots.Snapshot, noHeaders bool) error {
-	table := &printer.Table{Header: []string{"TAKEN", "REVISION", "SIZE", "LOCATION", "ORIGIN"}, NoHeader: noHeaders}
+	table := &printer.Table{Header: []string{"TAKEN", "REVISION", "SIZE", "LOCATION", "ORIGIN", "KEYS"}, NoHeader: noHeaders}
 	for _, s := range found {
 		taken, revision := "<unknown>", "<unknown>"
 		if s.Cluster != "" {
 			taken, revision = s.Time.Format(time.RFC3339), fmt.Sprint(s.Revision)
 		}
-		table.Rows = append(table.Rows, []string{taken, revision, printer.Bytes(s.Size), s.Location, cmp.Or(s.Origin, "<unknown>")})
+		keys := "<unknown>"
+		if s.Keys != nil {
+			keys = fmt.Sprint(*s.Keys)
+		}
+		table.Rows = append(table.Rows, []string{taken, revision, printer.Bytes(s.Size), s.Location, cmp.Or(s.Origin, "<unknown>"), keys})
 	}
 	return table.Write(w)
 }

@@ -55,7 +55,8 @@ func (t *jobFlags) addFlags(cmd *cobra.Command, f *invocation.Factory) {
 	fs := cmd.Flags()
 	fs.StringVar(&t.schedule, "schedule", "", "Create or update the cluster's CronJob, which saves snapshots on this cron schedule (in UTC). "+
 		"Requires a PVC or a bucket.")
-	fs.IntVar(&t.keep, "keep", 0, "Number of the cluster's snapshots to keep on the PVC or in the bucket. Zero keeps all snapshots.")
+	fs.IntVar(&t.keep, "keep", 0, "Number of the cluster's snapshots to keep on the PVC or in the bucket. Zero keeps all snapshots. "+
+		"With --schedule, defaults to the value in the existing CronJob.")
 	fs.StringVar(&t.image, "agent-image", "", "Image of etcdmember-agent for the Job or CronJob. "+taskcmd.AgentImageDefault)
 	fs.BoolVar(&t.grant, "grant", false, "For a Job or CronJob, copy the pull secret for the agent's image to the cluster's namespace, "+
 		"if the secret is missing there.")
@@ -114,7 +115,13 @@ func (o *snapshotOptions) saveByJob(ctx context.Context, c *model.Cluster) error
 	s := &snapshotjob.Snapshots{Cluster: c.Key, Access: c.Access, Keep: o.job.keep, Differences: snapshotreport.DifferencesOf(c)}
 	var before snapshotjob.Schedule
 	if o.job.schedule != "" {
-		before, _ = jobs.ScheduleOf(ctx, c.Key) // scheduleSnapshots reports an error.
+		// scheduleSnapshots reports a missing permission.
+		if before, err = jobs.ScheduleOf(ctx, c.Key); err != nil && !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) {
+			return err
+		}
+	}
+	if !o.Flags.Changed("keep") {
+		s.Keep = before.Keep // Users repeat the command to update the CronJob, which must not end the retention.
 	}
 	if o.to.Kind == location.Bucket {
 		err = o.useBucket(ctx, jobs, c, s, before)
@@ -309,10 +316,13 @@ func awaitJob(ctx context.Context, f *invocation.Factory, jobs *snapshotjob.Clie
 	}
 }
 
+var errOldAgent = errors.New("the agent's image is older than this plugin. Upgrade the image with " + advice.Plugin("install").Quoted() +
+	", or set --agent-image")
+
 // whyFailed returns the error message of a Job's pod.
 func whyFailed(outcome worker.Outcome) string {
 	if strings.Contains(outcome.Message, "unknown flag") || strings.Contains(outcome.Message, "unknown command") {
-		return "the agent's image is older than this plugin. Upgrade the image with " + advice.Plugin("install").Quoted() + ", or set --agent-image"
+		return errOldAgent.Error()
 	}
 	return strings.TrimPrefix(outcome.Message[strings.LastIndexByte(outcome.Message, '\n')+1:], "error: ")
 }

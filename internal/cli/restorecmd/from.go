@@ -3,10 +3,14 @@ package restorecmd
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
@@ -20,6 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/clone"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorepods"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/backups"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -33,6 +38,9 @@ func (r *RestoreFlags) readFrom(config *v1alpha1.Restore) (err error) {
 	if err != nil {
 		return fmt.Errorf("--from: %w", err)
 	}
+	if err := r.before.Check(r.at); err != nil {
+		return err
+	}
 	switch r.at.Kind {
 	case location.Member:
 		config.Member = r.at.Name
@@ -42,17 +50,53 @@ func (r *RestoreFlags) readFrom(config *v1alpha1.Restore) (err error) {
 		config.Source = v1alpha1.RestoreFromBackup
 	case location.Claim:
 		config.Source, config.ClaimName, config.Path = v1alpha1.RestoreFromClaim, r.at.Name, r.at.Path
+		config.Before = restore.OptionalTime(r.before.Time)
 	case location.Bucket:
 		config.Source = v1alpha1.RestoreFromFile
 	case location.File:
 		if info, err := os.Stat(r.at.Path); err != nil || !info.Mode().IsRegular() {
 			return errors.Join(fmt.Errorf("--from=%s is not a snapshot file. Use a file, auto, backup, member=NAME, archive=NAME, s3://BUCKET or pvc/NAME", r.from), err)
 		}
+		if !r.before.Time.IsZero() {
+			return snapshots.ErrBeforeFile
+		}
 		config.Source, r.file = v1alpha1.RestoreFromFile, r.at.Path
 	default:
 		config.CompareBackup = new(true)
 	}
 	return r.s3.Complete(r.at)
+}
+
+// annotate records in a task what only this machine knows about the snapshot.
+func (r *RestoreFlags) annotate(t *v1alpha1.EtcdMemberTask) error {
+	from := r.from
+	if r.before.Text != "" {
+		metav1.SetMetaDataAnnotation(&t.ObjectMeta, v1alpha1.AnnotationSnapshotBefore, r.from+" "+r.before.Text)
+		from = r.at.String() // A printed command must name the chosen file, because the task's spec does not have the time.
+	}
+	if r.file != "" {
+		metav1.SetMetaDataAnnotation(&t.ObjectMeta, v1alpha1.AnnotationSnapshotLocation, from)
+	}
+	if r.chosen == nil {
+		return nil
+	}
+	text, err := json.Marshal(r.chosen)
+	metav1.SetMetaDataAnnotation(&t.ObjectMeta, v1alpha1.AnnotationSnapshotChoice, string(text))
+	return err
+}
+
+// checkChoiceReported returns an error if a task has read a snapshot on a PVC without describing it. An earlier controller or agent would
+// ignore --before, and would not notice that the snapshot is late.
+func checkChoiceReported(t *v1alpha1.EtcdMemberTask) error {
+	if r := t.Status.Restore; t.Spec.Config.Restore.Source != v1alpha1.RestoreFromClaim || (r != nil && r.Snapshot != nil) {
+		return nil
+	}
+	return tooOldError(t)
+}
+
+func tooOldError(t *v1alpha1.EtcdMemberTask) error {
+	return fmt.Errorf("the result of task/%s is incomplete, because the controller or its agent image is older than this plugin. Upgrade both with %s",
+		t.Name, advice.Plugin("install").Quoted())
 }
 
 // isFromMemberWithoutCorruptAlarm reports whether the snapshot is known to come from a member without the CORRUPT alarm. A member with that alarm is used only if
@@ -111,21 +155,24 @@ func (o *restoreOptions) fetchSnapshot(ctx context.Context, cluster model.Key) e
 	if r.target.tempDir, err = os.MkdirTemp("", "etcdmember-restore-"); err != nil {
 		return fmt.Errorf("making a directory for the snapshot: %w", err)
 	}
-	fetch, refuse := context.WithCancelCause(ctx)
-	defer refuse(nil)
-	r.file, err = snapshots.InBucket(b, of.Name, file, r.target.tempDir).Fetch(fetch, func(s snapshots.Snapshot) {
-		r.at = b.Dir.Join(s.Name)
-		if from := namespaceOfOrigin(s.Origin); file == "" && from != "" && from != cluster.Namespace {
-			refuse(failure.Refusef("the newest snapshot was saved in namespace %s, and may belong to ANOTHER cluster. "+
-				"To restore that snapshot in namespace %s, name the file with --from %s", from, cluster.Namespace, r.at))
-			return
+	r.isNamed = file != ""
+	selection := snapshots.InBucket(b, of.Name, file, r.target.tempDir).Before(r.before.Time)
+	chosen, local, err := selection.Fetch(ctx, func(s snapshots.Snapshot) error {
+		at := b.Dir.Join(s.Name)
+		if err := o.checkOrigin(ctx, s.Origin, at, r.isNamed, cluster); err != nil {
+			return err
 		}
-		fmt.Fprintln(o.ErrOut, screen.Sanitize("downloading "+r.at.String()))
-		o.compareOrigin(ctx, s.Origin, cluster.Namespace)
+		fmt.Fprintln(o.ErrOut, screen.Sanitize("downloading "+at.String()))
+		return nil
 	})
-	if err = cmp.Or(context.Cause(fetch), err); err != nil {
+	if chosen.Location = b.Dir.Join(chosen.Name).String(); errors.Is(err, snapshots.ErrUnfit) {
+		offer := backups.Offer(chosen.Record(), func(from string) advice.Command { return o.commandForFile(cluster, from) })
+		err = failure.Cause{Reason: v1alpha1.TaskReasonBackupInDoubt}.Refusef("%s", offer)
+	}
+	if err != nil {
 		return fmt.Errorf("can't restore from %s: %w", dir, err)
 	}
+	r.at, r.file, r.chosen = b.Dir.Join(chosen.Name), local, chosen.Record()
 	if schedule.CronJob == "" && r.target.name == "" {
 		again := advice.Plugin("snapshot").For(cluster).With("--to", b.Dir.String()).With("--s3-secret", cmp.Or(r.s3.Secret, "SECRET")).Flag("--s3-endpoint", r.s3.Endpoint)
 		o.afterwards = "no snapshot CronJob was found, so schedule the snapshots again: " + again.With("--schedule SCHEDULE --keep NUMBER").String()
@@ -142,17 +189,39 @@ func namespaceOfOrigin(origin string) string {
 	return origin[:strings.IndexAny(origin+"/", "/@")]
 }
 
-// compareOrigin warns if a snapshot was saved from a different origin. Identical manifests produce identical member IDs, so the origin may
-// be the only difference between staging and production. A namespace of the same name is not refused, because the origin also changes
-// when etcd is restored in a new Kubernetes cluster.
-func (o *restoreOptions) compareOrigin(ctx context.Context, saved, namespace string) {
+// checkOrigin warns of a snapshot from another origin, or refuses the snapshot if the user has not named its file. Identical manifests
+// produce identical member IDs, so the origin may be the only difference between staging and production.
+func (o *restoreOptions) checkOrigin(ctx context.Context, saved string, at location.Location, isNamed bool, cluster model.Key) error {
 	api, _, err := o.Clients()
 	if err != nil || saved == "" {
-		return
+		return err
 	}
-	if here := snapshotjob.New(api).Origin(ctx, namespace); snapshotjob.OriginsDiffer(saved, here) {
-		o.Warn("the snapshot may belong to ANOTHER cluster. The snapshot's origin is %s, but this cluster's origin is %s", saved, here)
+	here := snapshotjob.New(api).Origin(ctx, cluster.Namespace)
+	if !snapshotjob.OriginsDiffer(saved, here) {
+		return nil
 	}
+	text := fmt.Sprintf("the snapshot may belong to ANOTHER cluster. The snapshot's origin is %s, but this cluster's origin is %s", saved, here)
+	if isNamed || !needsName(saved, cluster.Namespace, o.taskOptions().AllowDowntime && o.mayServe) {
+		o.Warn("%s", text)
+		return nil
+	}
+	return failure.Cause{Reason: v1alpha1.TaskReasonBackupInDoubt}.Refusef("%s. To restore that snapshot, name the file: %s",
+		text, o.commandForFile(cluster, at.String()).Quoted())
+}
+
+// needsName reports whether a snapshot of another origin is restored only by its file's name. A namespace of the same name is enough for a
+// cluster that is down, because the origin also changes when etcd is restored in a new Kubernetes cluster.
+func needsName(origin, namespace string, stopsQuorum bool) bool {
+	from := namespaceOfOrigin(origin)
+	return stopsQuorum || (from != "" && from != namespace)
+}
+
+// mayServe returns false only if the cluster is known to have no quorum.
+func mayServe(c *model.Cluster) bool {
+	return slices.ContainsFunc(c.Members, func(m model.Member) bool {
+		live, isQueried := m.Live.Get()
+		return m.PodState.Known() && (!isQueried || live.NotAsked || live.Serves)
+	})
 }
 
 // mayReadAnyClaim reports whether the user is known to have the verb with which a task reads archives that are older than their namespace.

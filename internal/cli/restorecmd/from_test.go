@@ -95,3 +95,10 @@ func TestRestoreFromHidesSignature(t *testing.T) {
 		t.Errorf("got %v, want a refusal without the signature", err)
 	}
 }
+
+func TestOtherOriginNeedsName(t *testing.T) {
+	const sameName = "prod/0a1b2c3d-0000-4000-8000-123456789012"
+	if needsName(sameName, "prod", false) || !needsName(sameName, "prod", true) || !needsName(sameName, "staging", false) {
+		t.Error("only a cluster that is down may take the snapshot of a namespace with the same name")
+	}
+}

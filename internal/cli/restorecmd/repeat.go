@@ -2,15 +2,12 @@ package restorecmd
 
 import (
 	"context"
-	"crypto/sha256"
-	"fmt"
-	"io"
-	"os"
 	"sync"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/taskcmd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/repeat"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -23,27 +20,32 @@ func (o *restoreOptions) findSameRestore(ctx context.Context) *v1alpha1.EtcdMemb
 		return nil
 	}
 	requested := task.New(model.Key{}, nil, o.TaskConfig, o.taskOptions())
+	_ = o.restore.annotate(requested) // Only --before counts here.
 	o.Same = &taskcmd.SameTaskFinder{
 		Tasks: o.Tasks(), Namespace: o.InNamespace, Cluster: o.Clusters[0],
 		IsSame: func(ctx context.Context, t *v1alpha1.EtcdMemberTask) bool {
-			return repeat.IsSameTask(requested, t) && o.hasSameFile(ctx, t)
+			return repeat.IsSameTask(requested, t) && o.hasSameFile(ctx, requested, t)
 		},
 	}
 	return o.Same.Find(ctx)
 }
 
 // hasSameFile reports whether a task with the same settings also restores the same snapshot file. It returns true if no file is uploaded.
-func (o *restoreOptions) hasSameFile(ctx context.Context, t *v1alpha1.EtcdMemberTask) bool {
+func (o *restoreOptions) hasSameFile(ctx context.Context, requested, t *v1alpha1.EtcdMemberTask) bool {
 	r, recorded := o.restore, t.Annotations[v1alpha1.AnnotationSnapshotDigest]
 	switch {
 	case t.Spec.Config.Restore.Source != v1alpha1.RestoreFromFile:
 		return true
 	case r.target.snapshot: // The request is for a new snapshot of the old cluster, whose digest differs in each run.
 		return t.Annotations[v1alpha1.AnnotationSnapshotLocation] == r.from
-	case recorded == "", r.at.Kind == location.Bucket && o.download(ctx, task.Key(t)) != nil:
+	case recorded == "":
+		return false
+	case repeat.HasSameAge(requested, t): // The age may select a later snapshot by now.
+		return true
+	case r.at.Kind == location.Bucket && o.download(ctx, task.Key(t)) != nil:
 		return false
 	}
-	digest, err := digestFile(r.file)
+	digest, err := snapshots.Digest(r.file)
 	return err == nil && digest == recorded
 }
 
@@ -53,7 +55,7 @@ func (o *restoreOptions) beginDigest() (record func(context.Context, *v1alpha1.E
 	var digest string
 	var err error
 	if o.restore.file != "" && !o.restore.target.snapshot && !o.planOnly {
-		reading.Go(func() { digest, err = digestFile(o.restore.file) })
+		reading.Go(func() { digest, err = snapshots.Digest(o.restore.file) })
 	}
 	return func(ctx context.Context, t *v1alpha1.EtcdMemberTask) {
 		if reading.Wait(); digest != "" {
@@ -63,18 +65,4 @@ func (o *restoreOptions) beginDigest() (record func(context.Context, *v1alpha1.E
 			o.Warn("if you repeat this command, it cannot follow task/%s: %v", t.Name, err)
 		}
 	}
-}
-
-// digestFile returns the value of v1alpha1.AnnotationSnapshotDigest for a file.
-func digestFile(name string) (string, error) {
-	f, err := os.Open(name)
-	if err != nil {
-		return "", err
-	}
-	defer f.Close()
-	sum := sha256.New()
-	if _, err := io.Copy(sum, f); err != nil {
-		return "", err
-	}
-	return fmt.Sprintf("%x", sum.Sum(nil)), nil
 }

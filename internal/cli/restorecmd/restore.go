@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -43,6 +44,10 @@ type restoreOptions struct {
 	planOnly bool
 	// isStopped is true if the cluster had zero replicas when the task was created.
 	isStopped bool
+	// mayServe is true unless the cluster was known to have no quorum at that time. It is false until the cluster is read.
+	mayServe bool
+	// deadline is when the --timeout of a verification expires, or zero.
+	deadline time.Time
 	// script describes a start script that erases data.
 	script safety.ErasingScript
 	// afterwards is what the user has to do after the restore, or empty.
@@ -63,6 +68,11 @@ type RestoreFlags struct {
 	// at is the parsed value of --from. If the location is a bucket, s3 has the connection settings.
 	at location.Location
 	s3 sharedflags.S3Flags
+	// before restricts the choice among the snapshots. chosen describes the file that this machine has chosen, and may be nil.
+	before sharedflags.Before
+	chosen *v1alpha1.RestoreSnapshot
+	// isNamed is true if the user has named that file in a bucket.
+	isNamed bool
 }
 
 func NewRestoreType(flags *RestoreFlags) *taskcmd.Type {
@@ -98,6 +108,9 @@ command, and so does the refusal of a split cluster.
   s3://BUCKET/PATH  A snapshot in a bucket, which this machine downloads. For a directory, the cluster's newest snapshot is used.
   pvc/NAME[/PATH]   A snapshot on a PVC. For a directory, the cluster's newest snapshot is used.
 
+With --before, the newest snapshot from before that time is used. If an earlier snapshot may be better, the command refuses, and
+prints a command for each candidate.
+
 With --allow-downtime and --allow-data-loss, a cluster that serves returns to a snapshot or an archive. The cluster keeps serving
 until all new volumes are built and you have confirmed. The confirmation expires after 5 minutes.
 
@@ -116,6 +129,9 @@ data, the source is compared with the PVCs and the archives of CLUSTER.`,
   # Return a cluster that serves to a snapshot, and give up all later writes
   kubectl etcdmember restore main --from file=main-2026-12-21.db --allow-downtime --allow-data-loss
 
+  # Return to the last snapshot from before a bad deployment
+  kubectl etcdmember restore main --from pvc/backups --before 2026-12-21T14:30:00Z --allow-downtime --allow-data-loss
+
   # Restore from a bucket, after the StatefulSet main was recreated with replicas: 0, or with agents that wait for data
   kubectl etcdmember restore main --from s3://backups/prod --grant
 
@@ -128,6 +144,7 @@ data, the source is compared with the PVCs and the archives of CLUSTER.`,
 		StaticPods: "restore a snapshot as the documentation of your distribution describes",
 		Add: func(cmd *cobra.Command, f *invocation.Factory) {
 			flags.add(cmd.Flags())
+			flags.before.Add(cmd.Flags(), f)
 			sharedflags.MustComplete(cmd, "from", reading.CompleteRestoreSource(f))
 		},
 		Config: flags.config,
@@ -236,6 +253,7 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 		return nil, err
 	}
 	o.isStopped, o.script = c.Wanted.Or(-1) == 0, safety.FindErasingScript(c)
+	o.mayServe = mayServe(c)
 	if err := o.announceEndingTask(c); err != nil {
 		return nil, err
 	}
@@ -244,23 +262,29 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 		return nil, err
 	}
 	if o.restore.at.Kind == location.Bucket {
+		// The search for an earlier task has downloaded the snapshot before the cluster was read.
+		if r := o.restore; r.chosen != nil && !task.OnlyVerifies(o.TaskConfig) {
+			if err := o.checkOrigin(ctx, r.chosen.Origin, r.at, r.isNamed, c.Key); err != nil {
+				return nil, err
+			}
+		}
 		if err := o.download(ctx, c.Key); err != nil {
 			return nil, err
 		}
 	}
 	onlyVerifies := task.OnlyVerifies(o.TaskConfig)
+	if onlyVerifies {
+		members = planner.WithoutAdoption(c, members)
+	}
 	switch r := o.TaskConfig.Restore; {
 	case !onlyVerifies && o.mayReadAnyClaim(ctx):
 		r.ReadOlderArchives = new(true)
 	case onlyVerifies && r.ClaimName != "" && !o.mayReadAnyClaim(ctx):
 		r.ScheduledClaim = new(true)
 	}
-	if onlyVerifies { // The result names the snapshot, and not its directory.
-		o.restore.from = o.restore.at.String()
-	}
 	t := task.New(c.Key, members, o.TaskConfig, o.taskOptions())
-	if o.restore.file != "" {
-		metav1.SetMetaDataAnnotation(&t.ObjectMeta, v1alpha1.AnnotationSnapshotLocation, o.restore.from)
+	if err := o.restore.annotate(t); err != nil {
+		return nil, err
 	}
 	if o.planOnly {
 		metav1.SetMetaDataAnnotation(&t.ObjectMeta, v1alpha1.AnnotationPlan, "true")
@@ -282,6 +306,8 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 	reads := "the backup, and changes nothing"
 	if !onlyVerifies {
 		reads = "the members' data, and changes nothing until you confirm"
+	}
+	if !onlyVerifies || o.restore.file != "" { // Any other task needs nothing from this command.
 		metav1.SetMetaDataAnnotation(&t.ObjectMeta, v1alpha1.AnnotationAttendedAt, taskclient.AttendedAt(o.ServerNow()))
 	}
 	created, err := o.Create(ctx, t)
@@ -405,6 +431,9 @@ func (o *restoreOptions) followToQuestion(ctx context.Context, t *v1alpha1.EtcdM
 	}
 	if err == nil && o.restore.target.name != "" {
 		err = clone.CheckEmpty(t)
+	}
+	if err == nil && !t.Status.Phase.Finished() && t.Spec.Config.Restore.Before != nil {
+		err = checkChoiceReported(t)
 	}
 	if err != nil {
 		return t, err

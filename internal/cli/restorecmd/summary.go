@@ -4,7 +4,10 @@ import (
 	"cmp"
 	"os"
 	"slices"
+	"strings"
 	"time"
+
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
@@ -55,7 +58,8 @@ func (r *RestoreFlags) describeUpload() string {
 	case r.target.snapshot:
 		return "taken from " + cmp.Or(r.target.member, r.target.sourceName) + " at " + restore.FormatTime(info.ModTime())
 	case r.at.Kind == location.Bucket:
-		return snapshots.Describe(r.at.String(), time.Time{}) // The file's time is that of the download.
+		origin := ptr.Deref(r.chosen, v1alpha1.RestoreSnapshot{}).Origin
+		return snapshots.Describe(r.at.String(), time.Time{}) + advice.Prefixed(", origin ", origin) // The file's time is that of the download.
 	}
 	return snapshots.Describe(r.file, info.ModTime())
 }
@@ -100,11 +104,23 @@ func (o *restoreOptions) withBucketSettings(t *v1alpha1.EtcdMemberTask) *v1alpha
 
 // restoreCommand returns the command that carries out what 'plan restore' has shown. It has only the flags that the user has passed.
 func (o *restoreOptions) restoreCommand(cluster model.Key) advice.Command {
+	return o.commandWith(cluster, o.GivenFlags())
+}
+
+// commandForFile is like restoreCommand, but names one snapshot.
+func (o *restoreOptions) commandForFile(cluster model.Key, from string) advice.Command {
+	isChoice := func(flag string) bool {
+		return strings.HasPrefix(flag, "--from=") || strings.HasPrefix(flag, "--before=")
+	}
+	return o.commandWith(cluster, slices.Insert(slices.DeleteFunc(o.GivenFlags(), isChoice), 0, "--from="+from))
+}
+
+func (o *restoreOptions) commandWith(cluster model.Key, flags []string) advice.Command {
 	command := advice.Plugin("restore").For(cluster)
 	if into := o.restore.target; into.name != "" {
 		command = advice.Plugin("restore", into.sourceArg).In(cluster.Namespace)
 	}
-	for _, flag := range o.GivenFlags() {
+	for _, flag := range flags {
 		command = command.With("", flag)
 	}
 	return command.ToMembers(o.Route())

@@ -10,6 +10,7 @@ import (
 	apivalidation "k8s.io/apimachinery/pkg/api/validation"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/printing"
@@ -75,6 +76,8 @@ type rolloutOptions struct {
 	results   *printing.Results
 	namespace string
 	client    dynamic.Interface
+	// skipsVerifications is true if a cluster's name does not even select an unfinished task that only verifies a backup.
+	skipsVerifications bool
 }
 
 func newRolloutOptions(f *invocation.Factory) rolloutOptions {
@@ -116,10 +119,20 @@ func (o *rolloutOptions) find(ctx context.Context, arg taskArg) (*v1alpha1.EtcdM
 		return nil, failure.Unknownf(failure.Cluster, arg.cluster.Name, nil, "no task on %s in namespace %s; finished tasks are kept for a week",
 			model.Key{Kind: arg.cluster.Kind, Name: arg.cluster.Name}.Argument(), o.namespace)
 	}
-	if holder := task.Holder(on); holder != nil {
+	// The nightly check of a backup must not hide the result of a roll.
+	changes := task.WithoutVerifications(on)
+	if holder := task.Holder(changes); holder != nil {
 		return holder, nil
 	}
-	return lastRelevant(on), nil
+	if running := task.Holder(on); running != nil && !o.skipsVerifications {
+		return running, nil
+	}
+	if len(changes) == 0 {
+		last := &on[len(on)-1]
+		return nil, failure.Unknownf(failure.Cluster, arg.cluster.Name, nil, "the tasks on %s in namespace %s only verify backups. To see the last one, run %s",
+			task.Key(last).Argument(), o.namespace, advice.Plugin("rollout status").ForTask(last.Namespace, last.Name).Quoted())
+	}
+	return lastRelevant(changes), nil
 }
 
 // lastRelevant returns the last of a cluster's finished tasks, which are sorted by age. If that task was rejected because another task was running,

@@ -23,7 +23,8 @@ func newRolloutStatusCommand(f *invocation.Factory) *cobra.Command {
 		Use:   "status CLUSTER|task/NAME",
 		Short: "Follow a task until it ends, and show the result",
 		Long: `Follow a task until it ends. A cluster name selects the cluster's unfinished task, or the most recent task if all tasks have
-ended. If that task was rejected because another task was running, the other task is followed instead.
+ended. If that task was rejected because another task was running, the other task is followed instead. A cluster
+name skips the tasks that only verify a backup.
 
 Progress is printed to standard error, and the result to standard output. With --watch=false, only the current state is shown.
 
@@ -63,7 +64,7 @@ func (o *rolloutStatusOptions) complete(arg string) (err error) {
 		return err
 	}
 	o.TakeWide(o.results)
-	o.NamesTask = o.task.task != ""
+	o.NamesTask, o.skipsVerifications = o.task.task != "", true
 	return o.rolloutOptions.complete()
 }
 

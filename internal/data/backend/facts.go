@@ -24,6 +24,9 @@ const (
 	bucketAlarm   = "alarm"
 	BucketMembers = "members"
 	BucketRemoved = "members_removed"
+	bucketAuth    = "auth"
+	bucketUsers   = "authUsers"
+	bucketRoles   = "authRoles"
 
 	MetaIndex          = "consistent_index"
 	MetaTerm           = "term"
@@ -46,9 +49,18 @@ type Facts struct {
 	Members                          []etcd.Member
 	Removed                          []etcd.ID
 	Alarms                           []etcd.Alarm
+
+	isAuthEnabled bool
+	// usersAndRoles is the sum of a checksum for each user and each role.
+	usersAndRoles uint64
 }
 
-// Skim reads the metadata, the alarms, the membership and the last key of the "key" bucket. The duration does not depend on the database's
+// Auth returns a checksum of the users, the roles and the switch for authentication.
+func (d *Facts) Auth() string {
+	return fmt.Sprintf("%x", Sum(fmt.Append(nil, d.isAuthEnabled))+d.usersAndRoles)
+}
+
+// Skim reads the metadata, the alarms, the membership, the users and the last key of the "key" bucket. The duration does not depend on the database's
 // size.
 func Skim(b *boltfile.File) (*Facts, error) {
 	d := newFacts(b)
@@ -105,7 +117,7 @@ func newFacts(b *boltfile.File) *Facts {
 
 // isSkimmed says whether Skim reads a bucket.
 func (d *Facts) isSkimmed(name []byte) bool {
-	return slices.Contains([]string{BucketMeta, bucketAlarm, BucketMembers, BucketRemoved}, string(name))
+	return slices.Contains([]string{BucketMeta, bucketAlarm, BucketMembers, BucketRemoved, bucketAuth, bucketUsers, bucketRoles}, string(name))
 }
 
 // element reads an element of any bucket except the "key" bucket.
@@ -123,6 +135,12 @@ func (d *Facts) element(b *boltfile.File, bucket string, key, value []byte) erro
 			return b.Corrupt("an alarm is unreadable: %v", err)
 		}
 		d.Alarms = append(d.Alarms, etcd.Alarm{Member: etcd.ID(a.GetMemberID()), Type: a.GetAlarm().String()})
+	case bucketAuth:
+		if string(key) == "authEnabled" {
+			d.isAuthEnabled = slices.Equal(value, []byte{1})
+		}
+	case bucketUsers, bucketRoles:
+		d.usersAndRoles += Sum(fmt.Appendln(nil, bucket, string(key), Sum(value)))
 	case BucketMembers:
 		m, err := parseMember(key, value)
 		if err != nil {

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"strings"
+	"time"
 
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/encrypt"
@@ -19,6 +20,8 @@ const threads, partSize = 4, 8 << 20
 type Object struct {
 	Name string
 	Size int64
+	// Modified is when the file was written, or zero if that is unknown.
+	Modified time.Time
 }
 
 func (b *Bucket) prefix() string { return strings.TrimPrefix(b.Dir.Path+"/", "/") }
@@ -33,7 +36,7 @@ func (b *Bucket) List(ctx context.Context) ([]Object, error) {
 				return o.Err
 			}
 			if name := strings.TrimPrefix(o.Key, b.prefix()); !strings.Contains(name, "/") {
-				all = append(all, Object{name, o.Size})
+				all = append(all, Object{name, o.Size, o.LastModified})
 			}
 		}
 		return ctx.Err() // The library ends a cancelled listing without an error.

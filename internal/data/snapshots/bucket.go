@@ -94,8 +94,11 @@ func (b *inBucket) note(ctx context.Context, name, key string) (string, error) {
 // keys reads the number of keys from the metadata. Only a snapshot that was copied to the bucket without its metadata is downloaded.
 func (b *inBucket) keys(ctx context.Context, name string) (int64, error) {
 	note, err := b.note(ctx, name, noteKeys)
-	if keys, unknown := strconv.ParseInt(note, 10, 64); err != nil || unknown == nil {
-		return keys, err
+	if err != nil {
+		return 0, err
+	}
+	if keys := parseKeys(note); keys != nil {
+		return *keys, nil
 	}
 	file, err := b.fetch(ctx, name)
 	if err != nil {
@@ -121,14 +124,18 @@ func (b *inBucket) checkOrigin(ctx context.Context, name string) error {
 	return err
 }
 
-func (b *inBucket) addOrigins(ctx context.Context, all []Snapshot) error {
+func (b *inBucket) addRecords(ctx context.Context, all []Snapshot) error {
 	requests, ctx := errgroup.WithContext(ctx)
 	requests.SetLimit(parallelRequests)
 	for i := range all {
 		requests.Go(func() (err error) {
 			if all[i].Origin, err = b.note(ctx, all[i].Name, noteOrigin); errors.Is(err, fs.ErrNotExist) {
 				return nil // retention may have deleted it meanwhile
+			} else if err != nil {
+				return err
 			}
+			keys, err := b.note(ctx, all[i].Name, noteKeys)
+			all[i].Keys = parseKeys(keys)
 			return err
 		})
 	}

@@ -110,7 +110,7 @@ func TestSaveInBucket(t *testing.T) {
 			if slices.Contains(files, old) != c.stays || len(files) != c.files || !strings.Contains(said, c.words) || c.words == "" && said != "" {
 				t.Errorf("%v are left: %s", files, said)
 			}
-			_, err = InBucket(j.Bucket, "main", "", t.TempDir()).Fetch(t.Context(), func(Snapshot) {})
+			_, err = fetch(t, InBucket(j.Bucket, "main", "", t.TempDir()))
 			if doubtful := c.words == "may have lost data" || c.origin != "" || name == "the old one can't be judged"; doubtful != (err != nil && strings.Contains(err.Error(), old)) {
 				t.Errorf("a restore: %v", err)
 			}
@@ -172,13 +172,13 @@ func TestStates(t *testing.T) {
 	}
 	b := jobFor(t, server, "", nil).Bucket
 	for file, want := range map[string]string{"sound.db": "Sound", "cut.db": "Corrupt", "zeroed.db": "Corrupt", "none.db": "Lost", "": "Lost"} {
-		found, err := InBucket(b, "main", file, t.TempDir()).Read(t.Context(), true)
-		if s := found[0]; err != nil || string(s.State) != want || (want == "Sound" && (s.Revision != 300 || *s.Keys != 150)) || (want == "Sound") != (s.Message == "") {
+		found, _, err := InBucket(b, "main", file, t.TempDir()).Verify(t.Context())
+		if s := found; err != nil || string(s.State) != want || (want == "Sound" && (s.Revision != 300 || *s.Keys != 150)) || (want == "Sound") != (s.Message == "") {
 			t.Errorf("%q: %+v, %v", file, s, err)
 		}
 	}
 	server.Intercept(failing(http.MethodGet, deny))
-	if found, err := InBucket(b, "", "sound.db", t.TempDir()).Read(t.Context(), true); err == nil {
+	if found, _, err := InBucket(b, "", "sound.db", t.TempDir()).Verify(t.Context()); err == nil {
 		t.Errorf("without access: %+v", found)
 	}
 }
@@ -224,11 +224,11 @@ func TestFormats(t *testing.T) {
 	} {
 		server.Put(t, "k3s/"+name, c.content)
 		b := jobFor(t, server, "k3s/"+name, nil).Bucket
-		found, err := InBucket(b, "", b.Resolve(t.Context()), t.TempDir()).Read(t.Context(), true)
-		if got := fmt.Sprint(found[0].State, err); !strings.Contains(got, c.want) {
+		found, _, err := InBucket(b, "", b.Resolve(t.Context()), t.TempDir()).Verify(t.Context())
+		if got := fmt.Sprint(found.State, err); !strings.Contains(got, c.want) {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}
-		all, err := InBucket(b, "", b.Resolve(t.Context()), "").Read(t.Context(), false)
+		all, err := InBucket(b, "", b.Resolve(t.Context()), "").List(t.Context())
 		if got := slices.ContainsFunc(all, func(s Snapshot) bool { return s.Name == name }); got != c.listed || err != nil {
 			t.Errorf("%s: listed is %t (%v), want %t", name, got, err, c.listed)
 		}
@@ -243,11 +243,11 @@ func TestOrigins(t *testing.T) {
 		_, err := j.Save(t.Context())
 		must(t, err)
 		s := InBucket(j.Bucket, "main", "", t.TempDir())
-		if all, err := s.Read(t.Context(), false); err != nil || all[i].Origin != origin {
+		if all, err := s.List(t.Context()); err != nil || all[i].Origin != origin {
 			t.Errorf("got %+v, %v; want origin %s last", all, err, origin)
 		}
-		if _, err := s.Read(t.Context(), true); (err != nil) != (origin == "staging/2") {
-			t.Errorf("verifying after %s: got %v, want an error only after staging", origin, err)
+		if found, _, err := s.Verify(t.Context()); err != nil || (len(found.Candidates) == 2) != (origin == "staging/2") {
+			t.Errorf("verifying after %s: got %+v, %v; want two candidates only after staging", origin, found, err)
 		}
 	}
 }
@@ -260,10 +260,10 @@ func TestDamagedNewest(t *testing.T) {
 		must(t, s.in.write(t.Context(), fileName("main", at.Add(time.Duration(i)*time.Hour), 300), string(content)))
 	}
 	want := fileName("main", at.Add(time.Hour), 300)
-	if found, err := s.Read(t.Context(), true); err != nil || found[0].State != "Corrupt" || !strings.HasSuffix(found[0].Message, want) {
+	if found, _, err := s.Verify(t.Context()); err != nil || found.State != "Corrupt" || !slices.Equal(found.Candidates, []string{want}) {
 		t.Errorf("verifying: got %+v, %v; want Corrupt and the name %s", found, err, want)
 	}
-	if _, err := s.Fetch(t.Context(), func(Snapshot) {}); err == nil || !strings.HasSuffix(err.Error(), want) {
+	if _, err := fetch(t, s); err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("restoring: got %v, want the name %s", err, want)
 	}
 }

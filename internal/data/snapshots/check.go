@@ -2,7 +2,10 @@ package snapshots
 
 import (
 	"context"
+	"crypto/sha256"
+	"encoding/hex"
 	"errors"
+	"io"
 	"io/fs"
 	"os"
 	"slices"
@@ -49,4 +52,18 @@ func checkSum(name string) error {
 		return errChecksum
 	}
 	return err
+}
+
+// Digest returns the SHA-256 checksum of a whole file, as sha256sum prints it.
+func Digest(name string) (string, error) {
+	f, err := os.Open(name)
+	if err != nil {
+		return "", err
+	}
+	defer f.Close()
+	sum := sha256.New()
+	if _, err := io.Copy(sum, f); err != nil {
+		return "", err
+	}
+	return hex.EncodeToString(sum.Sum(nil)), nil
 }

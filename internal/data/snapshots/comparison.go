@@ -54,19 +54,6 @@ func lastUndisputed(files []bucket.Object, all []Snapshot) string {
 	return ""
 }
 
-// describeDispute returns an empty string unless the last of a cluster's snapshots is marked.
-func describeDispute(files []bucket.Object, all []Snapshot) string {
-	name := all[len(all)-1].Name
-	if !hasFile(files, name+disputedSuffix) {
-		return ""
-	}
-	text := "the members had different data when " + name + " was saved, so that snapshot may have wrong data"
-	if earlier := lastUndisputed(files, all); earlier != "" {
-		text += ". The last snapshot from before the difference was found is " + earlier
-	}
-	return text + ". To use a snapshot, specify its file, as in --from …/FILE. If the data has proved to be right, delete " + name + disputedSuffix
-}
-
 // keepLastUndisputed exempts one snapshot from retention while the newest snapshot is marked. The marked snapshots displace only each other.
 func keepLastUndisputed(ctx context.Context, in store, files []bucket.Object, all []Snapshot, newest string) (kept string, err error) {
 	if !hasFile(files, newest+disputedSuffix) {

@@ -17,9 +17,9 @@ func verifyAt(t *testing.T, path string) Snapshot {
 	t.Helper()
 	selection, err := AtPath(path, "main")
 	must(t, err)
-	found, err := selection.Read(t.Context(), true)
+	found, _, err := selection.Verify(t.Context())
 	must(t, err)
-	return found[0]
+	return found
 }
 
 // Member 2 leads, and would not be tried while the follower serves.
@@ -31,7 +31,7 @@ func TestDifferingMemberIsSkipped(t *testing.T) {
 		switch {
 		case want == "" && !strings.Contains(fmt.Sprint(err), "HashesDiffer"):
 			t.Errorf("%q: saved %+v, %v", differences, saved, err)
-		case want != "" && (err != nil || saved.Endpoint != want || len(left(t, j.Dir)) != 1):
+		case want != "" && (err != nil || saved.Endpoint != want || len(left(t, j.Dir)) != 2):
 			t.Errorf("%q: saved %+v, %v, and left %v", differences, saved, err, left(t, j.Dir))
 		}
 	}
@@ -53,7 +53,7 @@ func TestSnapshotsDuringDispute(t *testing.T) {
 	}
 	for _, revision := range []int{10, 11} {
 		name := save(revision, "1=Disputed,2=Disputed")
-		if got, want := left(t, dir), []string{last, last + keepSuffix, name, name + disputedSuffix}; !slices.Equal(got, want) {
+		if got, want := left(t, dir), []string{last, last + keepSuffix, name, name + disputedSuffix, name + keysSuffix}; !slices.Equal(got, want) {
 			t.Fatalf("%v are left, want %v", got, want)
 		}
 		if s := verifyAt(t, dir); !strings.Contains(s.Message, last) {
@@ -62,15 +62,15 @@ func TestSnapshotsDuringDispute(t *testing.T) {
 		if s := verifyAt(t, filepath.Join(dir, name)); s.Message == "" {
 			t.Errorf("the verification of the file gives %+v", s)
 		}
-		if found, err := Find(t.Context(), dir, "main"); err == nil {
+		if found, err := find(t, dir, "main"); err == nil {
 			t.Errorf("a restore chooses %s", found)
 		}
-		if _, err := Find(t.Context(), filepath.Join(dir, name), "main"); err != nil {
+		if _, err := find(t, filepath.Join(dir, name), "main"); err != nil {
 			t.Errorf("a restore refuses the named file: %v", err)
 		}
 	}
 	name := save(12, "")
-	if got, want := left(t, dir), []string{last, last + keepSuffix, name}; !slices.Equal(got, want) || verifyAt(t, dir).Message != "" {
+	if got, want := left(t, dir), []string{last, last + keepSuffix, name, name + keysSuffix}; !slices.Equal(got, want) || verifyAt(t, dir).Message != "" {
 		t.Errorf("after the dispute, %v are left, want %v: %+v", got, want, verifyAt(t, dir))
 	}
 }
@@ -80,8 +80,8 @@ func TestDisputeInBucket(t *testing.T) {
 	j.Differences = snapshotreport.ParseDifferences("1=Disputed")
 	_, err := j.Save(t.Context())
 	must(t, err)
-	found, err := InBucket(j.Bucket, "main", "", t.TempDir()).Read(t.Context(), true)
-	if err != nil || !strings.Contains(found[0].Message, "different data") {
+	found, _, err := InBucket(j.Bucket, "main", "", t.TempDir()).Verify(t.Context())
+	if err != nil || !strings.Contains(found.Message, "different data") {
 		t.Errorf("the verification gives %+v, %v", found, err)
 	}
 }

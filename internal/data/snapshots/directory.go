@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
@@ -35,14 +36,14 @@ func (d directory) list(context.Context) ([]bucket.Object, error) {
 		}
 		o := bucket.Object{Name: f.Name()}
 		if info, err := f.Info(); err == nil {
-			o.Size = info.Size()
+			o.Size, o.Modified = info.Size(), info.ModTime()
 		}
 		all = append(all, o)
 	}
 	return all, nil
 }
 
-func (d directory) publish(_ context.Context, file, name string, _ contents) (string, error) {
+func (d directory) publish(ctx context.Context, file, name string, has contents) (string, error) {
 	f, err := os.OpenFile(file, os.O_RDWR, 0)
 	if err == nil {
 		err = errors.Join(f.Sync(), f.Close())
@@ -58,12 +59,29 @@ func (d directory) publish(_ context.Context, file, name string, _ contents) (st
 	if err := errors.Join(os.Rename(file, d.path(name)), disk.Sync(string(d))); err != nil {
 		return "", fmt.Errorf("saving a snapshot: %w", err)
 	}
+	_ = d.write(ctx, name+keysSuffix, fmt.Sprintln(has.keys)) // Without this file, the keys are counted when they are needed.
 	return d.path(name), nil
+}
+
+// A file whose name is a snapshot's name plus keysSuffix has the number of keys in that snapshot.
+const keysSuffix = ".keys"
+
+// recordedKeys returns nil if the file with the number of keys is missing, unreadable or incomplete.
+func (d directory) recordedKeys(name string) *int64 {
+	text, _ := os.ReadFile(d.path(name + keysSuffix))
+	number, isComplete := strings.CutSuffix(string(text), "\n")
+	if !isComplete {
+		return nil
+	}
+	return parseKeys(number)
 }
 
 func (d directory) fetch(_ context.Context, name string) (string, error) { return d.path(name), nil }
 
 func (d directory) keys(ctx context.Context, name string) (int64, error) {
+	if keys := d.recordedKeys(name); keys != nil {
+		return *keys, nil
+	}
 	has, err := check(ctx, d.path(name))
 	return has.keys, err
 }
@@ -73,7 +91,12 @@ func (directory) foreign(context.Context, string) (bool, error) { return false, 
 
 func (directory) checkOrigin(context.Context, string) error { return nil }
 
-func (directory) addOrigins(context.Context, []Snapshot) error { return nil }
+func (d directory) addRecords(_ context.Context, all []Snapshot) error {
+	for i := range all {
+		all[i].Keys = d.recordedKeys(all[i].Name)
+	}
+	return nil
+}
 
 func (d directory) write(_ context.Context, name, text string) error {
 	return errors.Join(os.WriteFile(d.path(name), []byte(text), 0o600), disk.Sync(string(d)))

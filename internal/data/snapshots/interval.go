@@ -29,11 +29,3 @@ func intervalOf(all []Snapshot) time.Duration {
 	}
 	return median
 }
-
-// Interval returns the time between the snapshots up to a verified snapshot, or 0 if those snapshots show no schedule.
-func (s Snapshot) Interval() time.Duration { return time.Duration(s.IntervalSeconds) * time.Second }
-
-// IsLate reports whether the schedule that the snapshots show should have saved two more snapshots by now.
-func (s Snapshot) IsLate(now time.Time) bool {
-	return s.IntervalSeconds > 0 && now.Sub(s.Time) > 2*s.Interval()
-}

@@ -1,7 +1,6 @@
 package snapshots
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
@@ -31,23 +32,61 @@ type Snapshot struct {
 	Size     int64     `json:"sizeBytes,omitempty"`
 	// Origin distinguishes clusters that have the same name (see Job.Origin). Only a bucket records the origin.
 	Origin string `json:"origin,omitempty"`
-	// State, Keys and Message are set by a verification. An intact snapshot has a message if a restore would not choose that snapshot
-	// automatically.
+	// Keys is the number of keys that was recorded with the snapshot, or that a verification has counted. It is nil if the number is unknown.
+	Keys *int64 `json:"keys,omitempty"`
+	// State and Message are set by a verification. The message explains the state, or else the doubt.
 	State   v1alpha1.RestoreDataState `json:"state,omitempty"`
-	Keys    *int64                    `json:"keys,omitempty"`
 	Message string                    `json:"message,omitempty"`
 	// Alarms are the alarms that a verification has found in the snapshot, such as NOSPACE.
 	Alarms []string `json:"alarms,omitempty"`
-	// IntervalSeconds is the time between the newest snapshots, if these are evenly spaced. Only the verification of a directory sets it.
-	IntervalSeconds int64 `json:"intervalSeconds,omitempty"`
+	// SHA256 is the checksum of the whole file, which a verification sets.
+	SHA256 string `json:"sha256,omitempty"`
+
+	// The following fields describe a choice, as the fields of v1alpha1.RestoreSnapshot do.
+
+	IsNewest        bool                   `json:"newest,omitempty"`
+	IntervalSeconds int64                  `json:"intervalSeconds,omitempty"`
+	Doubt           v1alpha1.SnapshotDoubt `json:"doubt,omitempty"`
+	DoubtSince      time.Time              `json:"doubtSince,omitzero"`
+	Candidates      []string               `json:"candidates,omitempty"`
+
+	// Verdict and Fault are the result of 'backup verify'. The plugin sets these fields.
+	Verdict v1alpha1.BackupVerdict `json:"verdict,omitempty"`
+	Fault   string                 `json:"fault,omitempty"`
 }
 
-// Selection is one file, or a cluster's snapshots in a directory or a bucket.
+// Record returns the choice in the form of a task's status.
+func (s Snapshot) Record() *v1alpha1.RestoreSnapshot {
+	r := &v1alpha1.RestoreSnapshot{
+		Location: s.Location, State: s.State, Message: s.Message, SHA256: s.SHA256, Origin: s.Origin,
+		IntervalSeconds: s.IntervalSeconds, Doubt: s.Doubt, Candidates: s.Candidates,
+	}
+	if s.IsNewest {
+		r.Newest = new(true)
+	}
+	if !s.Time.IsZero() {
+		r.TakenAt = &metav1.Time{Time: s.Time}
+	}
+	if !s.DoubtSince.IsZero() {
+		r.DoubtSince = &metav1.Time{Time: s.DoubtSince}
+	}
+	return r
+}
+
+// Selection is one file, or a cluster's snapshots in a directory or a bucket. No other code chooses a snapshot.
 type Selection struct {
 	in            store
 	cluster, file string
 	// origin is the origin to select if the cluster's snapshots have several. It may be empty.
 	origin string
+	// before, unless it is zero, excludes the snapshots of that time and later.
+	before time.Time
+}
+
+// Before returns a selection of the snapshots whose names have an earlier time. The zero time changes nothing.
+func (s Selection) Before(t time.Time) Selection {
+	s.before = t
+	return s
 }
 
 // Preferring returns a selection that ignores the snapshots of other origins, if there is a snapshot of this origin.
@@ -77,22 +116,16 @@ func AtPath(path, cluster string) (Selection, error) {
 	return Selection{in: directory(dir), file: name}, nil
 }
 
-// Find returns the file that a restore chooses from the selection of AtPath.
-func Find(ctx context.Context, path, cluster string) (string, error) {
-	s, err := AtPath(path, cluster)
-	if err != nil {
-		return "", err
+// PathOf returns the path of a snapshot from the selection of AtPath. It returns an empty string if the snapshot has no name.
+func (s Selection) PathOf(chosen Snapshot) string {
+	if dir, is := s.in.(directory); is && chosen.Name != "" {
+		return dir.path(chosen.Name)
 	}
-	return s.Fetch(ctx, func(Snapshot) {})
+	return ""
 }
 
-// Read returns the snapshots, with the newest of each cluster last. If verify is true, Read returns only the newest snapshot, with its
-// state.
-func (s Selection) Read(ctx context.Context, verify bool) ([]Snapshot, error) {
-	if verify {
-		last, err := s.verify(ctx)
-		return []Snapshot{last}, err
-	}
+// List returns the snapshots, with the newest of each cluster last.
+func (s Selection) List(ctx context.Context) ([]Snapshot, error) {
 	files, err := s.in.list(ctx)
 	if err != nil {
 		return nil, err
@@ -103,60 +136,65 @@ func (s Selection) Read(ctx context.Context, verify bool) ([]Snapshot, error) {
 	} else if i := slices.IndexFunc(files, func(f bucket.Object) bool { return f.Name == s.file }); i >= 0 {
 		all = []Snapshot{parseFileName(s.file, files[i].Size)}
 	}
-	_ = s.in.addOrigins(ctx, all) // Origins are optional, so permission to list is enough.
+	_ = s.in.addRecords(ctx, all) // The records are optional, so permission to list is enough.
 	return all, ctx.Err()
 }
 
 var errNone = errors.New("there is no snapshot")
 
-// newest returns the selected file, or the cluster's newest snapshot and the earlier ones. If an earlier snapshot may be better,
-// last.Message gives the reason.
-func (s Selection) newest(ctx context.Context) (last Snapshot, earlier []Snapshot, err error) {
-	own := []Snapshot{parseFileName(s.file, 0)}
-	var files []bucket.Object
-	if s.file == "" {
-		if files, err = s.in.list(ctx); err != nil {
-			return last, nil, err
+// ErrBeforeFile is the error for a time together with a named file.
+var ErrBeforeFile = errors.New("--before chooses among the snapshots in a directory, but --from names one file. Remove the file's name, or --before")
+
+// choose returns the selected file, or the cluster's newest snapshot and the earlier ones. last says if another snapshot may be better.
+func (s Selection) choose(ctx context.Context) (last Snapshot, earlier []Snapshot, err error) {
+	if s.file != "" {
+		named := []Snapshot{parseFileName(s.file, 0)}
+		if !s.before.IsZero() {
+			return last, nil, ErrBeforeFile
 		}
-		all := among(files, "")
-		if own = slices.DeleteFunc(slices.Clone(all), func(o Snapshot) bool { return o.Cluster != s.cluster || o.Cluster == "" }); len(own) == 0 {
-			return last, nil, s.notFoundError(all)
+		err = s.in.addRecords(ctx, named)
+		return named[0], nil, err
+	}
+	files, err := s.in.list(ctx)
+	if err != nil {
+		return last, nil, err
+	}
+	own, err := s.findOwn(ctx, files)
+	if err != nil {
+		return last, nil, err
+	}
+	last, earlier = own[len(own)-1], own[:len(own)-1]
+	if last.IsNewest = s.before.IsZero(); last.IsNewest {
+		last.IntervalSeconds = int64(intervalOf(own).Seconds())
+	}
+	if last.addOtherOrigins(own); last.Doubt != "" {
+		return last, nil, nil // The earlier snapshots may belong to another cluster.
+	}
+	err = last.addFall(ctx, s.in, files, own)
+	last.addDispute(files, own)
+	return last, earlier, err
+}
+
+// findOwn returns the snapshots among which the selection chooses, with the newest last. There is at least one.
+func (s Selection) findOwn(ctx context.Context, files []bucket.Object) ([]Snapshot, error) {
+	all := among(files, "")
+	own := slices.DeleteFunc(slices.Clone(all), func(o Snapshot) bool { return o.Cluster != s.cluster || o.Cluster == "" })
+	if len(own) == 0 {
+		return nil, s.notFoundError(all)
+	}
+	if !s.before.IsZero() {
+		oldest := own[0].Name
+		if own = slices.DeleteFunc(own, func(o Snapshot) bool { return !o.Time.Before(s.before) }); len(own) == 0 {
+			return nil, fmt.Errorf("%w from before %s in that directory. The oldest snapshot is %s", errNone, s.before.UTC().Format(time.RFC3339), oldest)
 		}
 	}
-	if err := s.in.addOrigins(ctx, own); err != nil {
-		return last, nil, err
+	if err := s.in.addRecords(ctx, own); err != nil {
+		return nil, err
 	}
 	if s.origin != "" && slices.ContainsFunc(own, func(o Snapshot) bool { return o.Origin == s.origin }) {
 		own = slices.DeleteFunc(own, func(o Snapshot) bool { return o.Origin != s.origin && o.Origin != "" })
 	}
-	if each := newestOfEachOrigin(own); len(each) > 1 {
-		return last, nil, fmt.Errorf("%d clusters named %s have saved snapshots in that directory, or one cluster was created again. "+
-			"The newest snapshots of these clusters are %s. Specify the snapshot to use, as in --from …/FILE, and give each cluster its own directory", len(each), s.cluster, plural.Enumerate(each))
-	}
-	last = own[len(own)-1]
-	last.IntervalSeconds = int64(intervalOf(own).Seconds())
-	if last.Message, err = whyEarlierIsBetter(ctx, s.in, own); last.Message != "" {
-		last.Message += ". Specify the file to restore, as in --from …/FILE. If the keys were deleted on purpose, delete or move the earlier snapshots"
-	}
-	last.Message = cmp.Or(last.Message, describeDispute(files, own))
-	return last, own[:len(own)-1], err
-}
-
-// newestOfEachOrigin describes the newest snapshot of each origin. An origin consists only of a namespace's name if the UID could not be
-// read. Such an origin counts as the same as an origin with that name and a UID.
-func newestOfEachOrigin(all []Snapshot) (each []string) {
-	seen := map[string]bool{"": true}
-	for _, s := range all {
-		if namespace, _, hasUID := strings.Cut(s.Origin, "/"); hasUID {
-			seen[namespace] = true
-		}
-	}
-	for _, s := range slices.Backward(all) {
-		if !seen[s.Origin] {
-			seen[s.Origin], each = true, append(each, fmt.Sprintf("%s (origin %q)", s.Name, s.Origin))
-		}
-	}
-	return each
+	return own, nil
 }
 
 // notFoundError returns the error for a missing snapshot, and names some snapshots that exist instead.
@@ -176,51 +214,64 @@ func (s Selection) notFoundError(others []Snapshot) error {
 	return fmt.Errorf("%w %s in that directory, but there are others such as %s. Specify one of them in --from", errNone, wanted, strings.Join(names, ", "))
 }
 
-// Fetch returns a local file with the snapshot to restore, which may be zipped. Fetch refuses to choose if an earlier snapshot may be
-// better. The function chosen is called before a download.
-func (s Selection) Fetch(ctx context.Context, chosen func(Snapshot)) (string, error) {
-	last, earlier, err := s.newest(ctx)
-	if err != nil {
-		return "", err
+// ErrUnfit says that a restore does not take the chosen snapshot, because the snapshot is damaged or in doubt.
+var ErrUnfit = errors.New("the snapshot is damaged, or another snapshot may be better")
+
+// Fetch returns the snapshot to restore, and a local file with its data, which may be zipped. With ErrUnfit, the snapshot has the reason
+// and the candidates. The function accept is called before a download, and its error ends the call.
+func (s Selection) Fetch(ctx context.Context, accept func(Snapshot) error) (chosen Snapshot, file string, err error) {
+	chosen, earlier, err := s.choose(ctx)
+	if err == nil && chosen.Doubt != "" {
+		err = ErrUnfit
 	}
-	if last.Message != "" {
-		return "", errors.New(last.Message)
+	if err == nil {
+		err = accept(chosen)
 	}
-	chosen(last)
-	file, err := s.in.fetch(ctx, last.Name)
+	if err == nil {
+		file, err = s.in.fetch(ctx, chosen.Name)
+	}
 	if err != nil || len(earlier) == 0 {
-		return file, err
+		return chosen, file, err
 	}
 	// The restore also checks the snapshot and reports all other errors, but cannot suggest an earlier snapshot.
-	if damage := damageIn(verifyFile(ctx, file, &last)); damage != "" {
-		return "", fmt.Errorf("the newest snapshot, %s, is damaged: %s%s", last.Name, damage, s.suggestEarlier(ctx, earlier))
+	if damage := damageIn(verifyFile(ctx, file, &chosen)); damage != "" {
+		s.addDamage(ctx, &chosen, damage, earlier)
+		return chosen, "", ErrUnfit
 	}
-	return file, nil
+	return chosen, file, nil
 }
 
-// verify reads the newest snapshot, and checks the checksum and every page, as a restore would. An error means that the snapshot's state is
-// unknown.
-func (s Selection) verify(ctx context.Context) (Snapshot, error) {
-	last, earlier, err := s.newest(ctx)
+// Verify chooses a snapshot as Fetch does, and checks the checksum and every page. If the snapshot is intact, the local file has its data. An
+// error means that the snapshot's state is unknown.
+func (s Selection) Verify(ctx context.Context) (chosen Snapshot, file string, err error) {
+	chosen, earlier, err := s.choose(ctx)
 	if err == nil && s.file != "" {
 		// A restore accepts a marked file that the user has named. Verifying one file needs no permission to list.
 		files, _ := s.in.list(ctx)
-		last.Message = describeDispute(files, []Snapshot{last})
+		chosen.addDispute(files, nil)
 	}
 	if err == nil {
-		err = s.check(ctx, &last)
+		file, err = s.in.fetch(ctx, chosen.Name)
+	}
+	if err == nil {
+		chosen.SHA256, err = Digest(file)
+	}
+	if err == nil {
+		err = verifyAnyFormat(ctx, file, &chosen)
 	}
 	switch damage := damageIn(err); {
 	case err == nil:
-		last.State = v1alpha1.RestoreDataSound
+		chosen.State = v1alpha1.RestoreDataSound
+		return chosen, file, nil
 	case errors.Is(err, errNone), errors.Is(err, fs.ErrNotExist):
-		last.State, last.Message = v1alpha1.RestoreDataLost, err.Error()
+		chosen.State, chosen.Message = v1alpha1.RestoreDataLost, err.Error()
+		chosen.IsNewest = s.file == "" && s.before.IsZero()
 	case damage != "":
-		last.State, last.Message = v1alpha1.RestoreDataCorrupt, damage+s.suggestEarlier(ctx, earlier)
+		s.addDamage(ctx, &chosen, damage, earlier)
 	default:
-		return last, err
+		return chosen, "", err
 	}
-	return last, nil
+	return chosen, "", nil
 }
 
 // damageIn describes the damage that an error proves. It returns an empty string if the error proves no damage.
@@ -234,26 +285,27 @@ func damageIn(err error) string {
 	return ""
 }
 
-// suggestEarlier returns the end of the message about a damaged snapshot. The text names the newest earlier snapshot that is intact.
-func (s Selection) suggestEarlier(ctx context.Context, earlier []Snapshot) string {
+// addDamage records that a snapshot is damaged. The newest earlier snapshot that is intact becomes the only candidate.
+func (s Selection) addDamage(ctx context.Context, damaged *Snapshot, damage string, earlier []Snapshot) {
 	const mostDownloads = 5
+	damaged.State, damaged.Message, damaged.Keys, damaged.Candidates = v1alpha1.RestoreDataCorrupt, damage, nil, nil
 	if len(earlier) == 0 {
-		return ""
+		return
 	}
 	earlier = earlier[max(0, len(earlier)-mostDownloads):]
 	for _, one := range slices.Backward(earlier) {
-		if s.check(ctx, &one) == nil {
-			return fmt.Sprintf(". An earlier snapshot with revision %d is intact. To use that snapshot, specify --from …/%s", one.Revision, one.Name)
+		if file, err := s.in.fetch(ctx, one.Name); err == nil && verifyFile(ctx, file, &one) == nil {
+			damaged.Message += fmt.Sprintf(". An earlier snapshot with revision %d is intact", one.Revision)
+			damaged.Candidates = []string{one.Name}
+			return
 		}
 	}
-	return fmt.Sprintf(". The %s before the damaged one could not be verified either. 'backup list' shows all snapshots", plural.Of(len(earlier), "snapshot"))
+	damaged.Message += fmt.Sprintf(". The %s before the damaged one could not be verified either. 'backup list' shows all snapshots",
+		plural.Of(len(earlier), "snapshot"))
 }
 
-func (s Selection) check(ctx context.Context, found *Snapshot) error {
-	file, err := s.in.fetch(ctx, found.Name)
-	if err != nil {
-		return err
-	}
+// verifyAnyFormat is like verifyFile, but first unpacks the snapshot of another program.
+func verifyAnyFormat(ctx context.Context, file string, found *Snapshot) error {
 	if found.Cluster != "" { // A Job saved the file, so any other format means damage.
 		return verifyFile(ctx, file, found)
 	}

@@ -8,8 +8,8 @@ import (
 	"io/fs"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
@@ -32,8 +32,8 @@ type store interface {
 	foreign(ctx context.Context, name string) (bool, error)
 	// checkOrigin returns an error if foreign cannot be trusted, because the origin of a snapshot that was just published is not returned.
 	checkOrigin(ctx context.Context, name string) error
-	// addOrigins sets the origins that were recorded with the snapshots.
-	addOrigins(ctx context.Context, all []Snapshot) error
+	// addRecords sets the origins and the numbers of keys that were recorded with the snapshots.
+	addRecords(ctx context.Context, all []Snapshot) error
 	// write makes a small file.
 	write(ctx context.Context, name, text string) error
 	remove(ctx context.Context, name string) error
@@ -83,39 +83,12 @@ func among(files []bucket.Object, cluster string) (all []Snapshot) {
 	return all
 }
 
-// whyEarlierIsBetter returns the reason why an earlier snapshot of a cluster may be better than the newest. It returns an empty string if there is no
-// such reason.
-func whyEarlierIsBetter(ctx context.Context, in store, all []Snapshot) (string, error) {
-	last, largest := all[len(all)-1], all[len(all)-1]
-	for _, s := range slices.Backward(all) {
-		// Revisions fall only if a cluster loses data or is created again.
-		if s.Revision > last.Revision {
-			return fmt.Sprintf("the newest snapshot, %s, has a lower revision than %s, so the cluster has lost data in between or was created again", last.Name, s.Name), nil
-		}
-		if s.Size > largest.Size {
-			largest = s
-		}
+// parseKeys reads a recorded number of keys. It returns nil for any other text.
+func parseKeys(text string) *int64 {
+	if keys, err := strconv.ParseInt(text, 10, 64); err == nil && keys >= 0 {
+		return &keys
 	}
-	// Counting the keys of all snapshots would take as long as restoring each one. So only the largest and the oldest are compared. The
-	// snapshots that deleteOld has spared are the oldest.
-	count := sync.OnceValues(func() (int64, error) { return in.keys(ctx, last.Name) })
-	for _, better := range slices.Compact([]string{largest.Name, all[0].Name}) {
-		if better == last.Name {
-			continue
-		}
-		keys, err := count()
-		if err != nil {
-			return "", onlyTransferError(err) // Damage is reported when the snapshot is read.
-		}
-		is, err := hasTwiceTheKeys(ctx, in, better, keys)
-		if err != nil {
-			is, err = keys == 0, onlyTransferError(err) // The file may belong to another user.
-		}
-		if is || err != nil {
-			return fmt.Sprintf("the newest snapshot, %s, has less than half the keys of %s, so the cluster may have started empty in between", last.Name, better), err
-		}
-	}
-	return "", nil
+	return nil
 }
 
 // A file whose name is a snapshot's name plus keepSuffix records that the snapshot is exempt from retention. The record is needed because a
@@ -180,8 +153,10 @@ func deleteOld(ctx context.Context, in store, name string, keep int, now content
 			if err = in.remove(ctx, all[i].Name); err == nil {
 				deleted = append(deleted, all[i].Name)
 			}
-			if mark := all[i].Name + disputedSuffix; err == nil && hasFile(files, mark) {
-				err = in.remove(ctx, mark)
+			for _, suffix := range []string{disputedSuffix, keysSuffix} {
+				if beside := all[i].Name + suffix; err == nil && hasFile(files, beside) {
+					err = in.remove(ctx, beside)
+				}
 			}
 		}
 	}

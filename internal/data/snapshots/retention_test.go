@@ -67,11 +67,11 @@ func TestRevisionFallen(t *testing.T) {
 		t.Errorf("deleted %v, better %q, %v", deleted, better, err)
 	}
 	for _, path := range []string{dir, filepath.Join(dir, "main")} {
-		if got, err := Find(t.Context(), path, "main"); err == nil || !strings.Contains(err.Error(), good) {
+		if got, err := find(t, path, "main"); err == nil || !strings.Contains(err.Error(), good) {
 			t.Errorf("%s: %s, %v", path, got, err)
 		}
 	}
-	if got, err := Find(t.Context(), filepath.Join(dir, last), "main"); err != nil || filepath.Base(got) != last {
+	if got, err := find(t, filepath.Join(dir, last), "main"); err != nil || filepath.Base(got) != last {
 		t.Errorf("by its name: %s, %v", got, err)
 	}
 	outgrown := fileName("main", at.Add(3*time.Hour), 500)
@@ -128,12 +128,12 @@ func TestFind(t *testing.T) {
 	write(t, dir, old, other)
 	must(t, os.WriteFile(filepath.Join(dir, last), summed(database(t, 10, 5)), 0o600))
 	for path, want := range map[string]string{dir: last, filepath.Join(dir, old): old, filepath.Join(dir, "other"): other} {
-		if got, err := Find(t.Context(), path, "main"); err != nil || filepath.Base(got) != want {
+		if got, err := find(t, path, "main"); err != nil || filepath.Base(got) != want {
 			t.Errorf("%s: %s, %v", path, got, err)
 		}
 	}
 	for path, cluster := range map[string]string{dir: "none", filepath.Join(dir, "missing"): "main"} {
-		if got, err := Find(t.Context(), path, cluster); err == nil {
+		if got, err := find(t, path, cluster); err == nil {
 			t.Errorf("%s: %s", path, got)
 		}
 	}

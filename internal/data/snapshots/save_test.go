@@ -118,11 +118,13 @@ func TestSave(t *testing.T) {
 			if err == nil {
 				said = strings.Join(saved.Warnings, "; ")
 			}
-			files := slices.DeleteFunc(left(t, j.Dir), func(name string) bool { return name == old+keepSuffix || name == "main-1.damaged" })
+			files := slices.DeleteFunc(left(t, j.Dir), func(name string) bool {
+				return name == old+keepSuffix || name == "main-1.damaged" || strings.HasSuffix(name, keysSuffix)
+			})
 			if slices.Contains(files, old) != c.stays || len(files) != c.files || !strings.Contains(said, c.words) || c.words == "" && said != "" {
 				t.Errorf("%v are left: %s", files, said)
 			}
-			if found, err := Find(t.Context(), j.Dir, "main"); (c.files == 2) != (err != nil && strings.Contains(err.Error(), old)) {
+			if found, err := find(t, j.Dir, "main"); (c.files == 2) != (err != nil && strings.Contains(err.Error(), old)) {
 				t.Errorf("a restore takes %q: %v", found, err)
 			}
 		})

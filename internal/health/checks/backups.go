@@ -6,24 +6,19 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/backups"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // These checks report missing and late snapshots, both of etcd-druid's backup sidecar and of a CronJob.
 
-// These limits decide when a snapshot is late.
-const (
-	// backupLate is the fraction of the interval by which a full snapshot may be late, because a large snapshot takes time.
-	backupLate = 0.1
-	// backupStart is how long a new cluster may be without a full snapshot.
-	backupStart = 10 * time.Minute
-)
+// backupStart is how long a new cluster may be without a full snapshot.
+const backupStart = 10 * time.Minute
 
 // checkBackups reports snapshots that are missing or late.
 func (ck *Checker) checkBackups() {
@@ -58,19 +53,13 @@ func (ck *Checker) checkBackups() {
 	if b.Full.Time.IsZero() && b.Full.Unreadable == "" && !isRecreated && ck.State.HasMember(old) {
 		ck.found.Add(finding.BackupMissing, finding.Warning, "", "there is no full snapshot", see)
 	}
-	// If every pod is new, the sidecars have had no time to take a snapshot, so an older snapshot does not show that backups fail.
-	if ck.State.Len() > 0 && !ck.State.HasMember(func(m tally.Member) bool { return !ck.HasNewPod(*m.Member) }) {
-		taken := facts.Later(b.Full.Time, b.Delta.Time)
-		if taken.Before(ck.State.At(0).PodState.Value.Created) {
-			return // The cluster has just woken up, and took no snapshots while it was hibernated.
+	for _, d := range backups.FindDelays(backups.OfStore(&ck.Cluster), ck.Now) {
+		age, every := phrase.Age(ck.Now, d.Last), phrase.Duration(d.Interval)
+		message := fmt.Sprintf("last delta snapshot check %s ago, expected every %s", age, every)
+		if d.Kind == backups.Full {
+			message = fmt.Sprintf("last full snapshot %s ago, expected every %s (%s)", age, every, b.FullSchedule)
 		}
-	}
-	if limit := time.Duration(float64(b.FullInterval) * (1 + backupLate)); limit > 0 && !b.Full.Time.IsZero() && ck.Now.Sub(b.Full.Time) > limit {
-		ck.found.Add(finding.BackupStale, finding.Warning, "", fmt.Sprintf("last full snapshot %s ago, expected every %s (%s)", phrase.Age(ck.Now, b.Full.Time), phrase.Duration(b.FullInterval), b.FullSchedule), see)
-	}
-	// etcd-druid's own limit is twice the period. The sidecar renews the Lease even if nothing was written.
-	if b.DeltaPeriod > 0 && !b.Delta.Time.IsZero() && ck.Now.Sub(facts.Later(b.Delta.Time, b.Full.Time)) > 2*b.DeltaPeriod {
-		ck.found.Add(finding.BackupStale, finding.Warning, "", fmt.Sprintf("last delta snapshot check %s ago, expected every %s", phrase.Age(ck.Now, b.Delta.Time), phrase.Duration(b.DeltaPeriod)), see)
+		ck.found.Add(finding.BackupStale, finding.Warning, "", message, see)
 	}
 }
 
@@ -91,16 +80,17 @@ func (ck *Checker) checkSnapshotSchedule() {
 	if !known || ck.FreshnessUnknown {
 		return
 	}
+	delays := backups.FindDelays(backups.Timing{Schedule: &s, IsStopped: ck.Cluster.Wanted.Or(-1) == 0}, ck.Now)
+	if len(delays) == 0 {
+		return
+	}
 	last := "the CronJob has never saved a snapshot"
 	if !s.Last.IsZero() {
 		last = "the last snapshot was saved " + phrase.Age(ck.Now, s.Last) + " ago"
 	}
-	if s.Suspended {
+	if delays[0].Kind == backups.Suspended {
 		ck.found.Add(finding.BackupStale, finding.Warning, "", fmt.Sprintf("CronJob %s is suspended and saves no snapshots: %s", s.CronJob, last),
 			advice.Do("unless the suspension is intended, resume the CronJob", ck.advisor.Commands.Kubectl("patch cronjob", s.CronJob, "-p", `{"spec":{"suspend":false}}`)))
-		return
-	}
-	if !s.IsLate(ck.Now) {
 		return
 	}
 	see := advice.Do("read the logs of the CronJob's pods", ck.advisor.Commands.Kubectl("logs -l", v1alpha1.LabelComponent+"="+v1alpha1.ComponentSnapshot, "--prefix"))

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/backups"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -84,7 +85,8 @@ func (c *Server) readFailedJobs(ctx context.Context, s *Set) {
 	for i := range s.cronJobs {
 		o := &s.cronJobs[i]
 		namespace, schedule := o.Metadata.Namespace.Value, o.schedule()
-		if !o.mayTakeSnapshots() || schedule.Suspended || !schedule.IsLate(s.at) || !s.hasClusterOf(o) {
+		isLate := len(backups.FindDelays(backups.Timing{Schedule: &schedule}, s.at)) > 0
+		if !o.mayTakeSnapshots() || schedule.Suspended || !isLate || !s.hasClusterOf(o) {
 			continue
 		}
 		if late++; late > maxExplainedCronJobs {

@@ -10,11 +10,13 @@ import (
 
 	"github.com/spf13/pflag"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -50,12 +52,24 @@ type Schedule struct {
 	Suspended      bool
 	// Image is the agent's image in the CronJob. PullSecret is the last of its pull Secrets, and may be empty.
 	Image, PullSecret string
+	// Keep is the number of snapshots that the CronJob keeps, or 0 if it keeps all.
+	Keep int
+	// Succeeded is when a run last succeeded, or zero if none has.
+	Succeeded time.Time
 }
 
-// IsLate reports whether the CronJob should have saved another snapshot since the one that was taken at a time.
-func (s Schedule) IsLate(taken, now time.Time) bool {
-	due, interval, _ := estimate.NextRun(s.Cron, s.TimeZone, taken) // An invalid schedule has no due time.
-	return model.SnapshotSchedule{Due: due, Interval: interval}.IsLate(now)
+// Following returns the schedule as it applies to a snapshot from a directory. It returns nil if the CronJob does not save there. Without a
+// snapshot that has a time, the result says only when the CronJob last succeeded.
+func (s Schedule) Following(dir location.Location, newest *v1alpha1.RestoreSnapshot) *model.SnapshotSchedule {
+	if s.To.Kind == "" || s.To != dir {
+		return nil
+	}
+	m := &model.SnapshotSchedule{CronJob: s.CronJob, Cron: s.Cron, Suspended: s.Suspended, Last: s.Succeeded}
+	if newest.TakenAt != nil {
+		m.Last = newest.TakenAt.Time
+		m.Due, m.Interval, _ = estimate.NextRun(s.Cron, s.TimeZone, m.Last) // An invalid schedule has no due time.
+	}
+	return m
 }
 
 // ScheduleOf reads the CronJob of a cluster. To is zero if the CronJob does not save that cluster's snapshots.
@@ -67,6 +81,9 @@ func (c *Client) ScheduleOf(ctx context.Context, cluster model.Key) (Schedule, e
 	}
 	pod := &job.Spec.JobTemplate.Spec.Template.Spec
 	s.To, s.S3, s.Origin = destination(pod)
+	if s.Keep = keepIn(pod); job.Status.LastSuccessfulTime != nil {
+		s.Succeeded = job.Status.LastSuccessfulTime.Time
+	}
 	if s.Image = worker.AgentImageIn(pod); len(pod.ImagePullSecrets) > 0 {
 		s.PullSecret = pod.ImagePullSecrets[len(pod.ImagePullSecrets)-1].Name
 	}
@@ -74,11 +91,34 @@ func (c *Client) ScheduleOf(ctx context.Context, cluster model.Key) (Schedule, e
 	return s, nil
 }
 
-// destination parses the location of the snapshots from a pod spec that newPod built.
-func destination(pod *corev1.PodSpec) (to location.Location, s3 location.S3, origin string) {
+// ReadScheduleOnClaim returns Schedule.Following for a directory on a PVC. It also returns nil if the CronJob is missing or may not be read.
+func (c *Client) ReadScheduleOnClaim(ctx context.Context, cluster model.Key, claim, dir string,
+	newest *v1alpha1.RestoreSnapshot) (*model.SnapshotSchedule, error) {
+	s, err := c.ScheduleOf(ctx, cluster)
+	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
+		return nil, nil
+	}
+	return s.Following(location.Location{Kind: location.Claim, Name: claim, Path: dir}, newest), err
+}
+
+// keepIn returns the value of --keep in a pod spec that newPod built, or 0 if there is no valid value.
+func keepIn(pod *corev1.PodSpec) int {
+	flags := newArgsParser()
+	keep := flags.Int("keep", 0, "")
+	_ = flags.Parse(pod.Containers[0].Args)
+	return max(0, *keep)
+}
+
+func newArgsParser() *pflag.FlagSet {
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
 	flags.ParseErrorsAllowlist.UnknownFlags = true
 	flags.SetOutput(io.Discard)
+	return flags
+}
+
+// destination parses the location of the snapshots from a pod spec that newPod built.
+func destination(pod *corev1.PodSpec) (to location.Location, s3 location.S3, origin string) {
+	flags := newArgsParser()
 	s3.AddFlags(flags)
 	flags.StringVar(&origin, "origin", "", "")
 	url, dir := flags.String("bucket", "", ""), flags.String("to", "", "")

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path"
 	"strings"
+	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -52,6 +53,8 @@ type Snapshots struct {
 	Differences snapshotreport.Differences
 	// Reading, if set, makes the Job read the PVC instead of saving a snapshot. In that case, Dir may name a file.
 	Reading Reading
+	// Before, unless it is zero, lets a Reading choose only among earlier snapshots.
+	Before time.Time
 	// Image is the agent's image. PullSecret optionally names a pull Secret in addition to the members' pull Secrets.
 	Image, PullSecret string
 	// pod is set by FitSnapshots.

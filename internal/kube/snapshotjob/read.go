@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path"
 	"strings"
+	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -23,6 +24,9 @@ const List, Verify Reading = "list", "verify"
 // readingPod builds a pod that mounts the PVC read-only, and does not get the members' credentials.
 func (s *Snapshots) readingPod(w worker.Builder) *corev1.Pod {
 	pod := s.podOnAnyNode(w, "backup", string(s.Reading), "--cluster="+s.Cluster.Name, "--from="+path.Join(snapshotDir, s.Dir))
+	if !s.Before.IsZero() {
+		pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, "--before="+s.Before.UTC().Format(time.RFC3339))
+	}
 	worker.AddVolume(pod, "snapshots", snapshotDir, true, worker.ClaimSource(s.Claim))
 	if s.Reading == Verify && s.Dir != "" { // An explicitly named file may be compressed.
 		worker.AddVolume(pod, "unzipped", "/tmp", false, corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}})

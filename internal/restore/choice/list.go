@@ -2,6 +2,7 @@ package choice
 
 import (
 	"slices"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -172,6 +173,9 @@ func commandFor(v *restore.View, from string) advice.Command {
 		command = advice.Plugin("restore", r.OldCluster).In(v.Cluster.Namespace).With("--into", v.Cluster.Name)
 	}
 	command = command.Flag("--from", from).Flag("--image", r.Image)
+	if r.Before != nil && from == datasource.RequestedFrom(v) {
+		command = command.With("--before", r.Before.UTC().Format(time.RFC3339))
+	}
 	for _, member := range r.Fenced {
 		command = command.With("--fenced", member)
 	}

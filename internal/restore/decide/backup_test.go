@@ -206,7 +206,15 @@ func TestRehearsal(t *testing.T) {
 		sender        restore.Worker
 		reason, words string
 		steps         []string
+		fault         string
+		isGone        bool
 	}{
+		"a late snapshot": {
+			request: onClaim, scheduled: "backups", fault: "it is late", reason: v1alpha1.TaskReasonBackupInDoubt, words: "However, it is late", steps: build,
+		},
+		"a killed command": {
+			request: v1alpha1.Restore{Source: v1alpha1.RestoreFromFile}, isGone: true, reason: v1alpha1.TaskReasonExpired, words: "has stopped",
+		},
 		"a file":              {request: v1alpha1.Restore{Source: v1alpha1.RestoreFromFile}, words: restored, steps: build},
 		"etcd-druid's backup": {request: v1alpha1.Restore{Source: v1alpha1.RestoreFromBackup, Rehearse: new(true)}, words: restored, steps: slices.Concat(readBack, build)},
 		"the schedule's PVC":  {request: onClaim, scheduled: "backups", words: restored, steps: build},
@@ -224,6 +232,7 @@ func TestRehearsal(t *testing.T) {
 			w := withStore(oneHistory(sound("main-0", 7, 100)), 150)
 			w.Request, w.ScheduledClaim, w.Live["main-0"] = c.request, c.scheduled, restore.Live{Answers: true, Serves: true}
 			w.Request.VerifyOnly, w.failing = new(true), map[step.Name]restore.Worker{restore.RebuildSource: c.sender}
+			w.IsCommandGone, w.Snapshot = c.isGone, &v1alpha1.RestoreSnapshot{Fault: c.fault}
 			kind := decision.KindRefuse
 			if c.reason == "" {
 				kind = decision.KindDone
@@ -231,5 +240,16 @@ func TestRehearsal(t *testing.T) {
 			steps, d := w.run(t)
 			want(t, steps, d, kind, cmp.Or(c.reason, v1alpha1.TaskReasonSucceeded), c.words, c.steps...)
 		})
+	}
+}
+
+func TestLateStoreFailsOnlyVerification(t *testing.T) {
+	v := &restore.View{Backup: &v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataSound, Late: "no deltas"}, Store: true}
+	v.Request, v.Set.Exists = v1alpha1.Restore{Source: v1alpha1.RestoreFromBackup, VerifyOnly: new(true)}, true
+	if d := decideCheckingBackup(v); d.Reason != v1alpha1.TaskReasonBackupInDoubt {
+		t.Errorf("the verification ends with %+v", d)
+	}
+	if v.Request.VerifyOnly = nil; readBackup(v) != nil {
+		t.Errorf("a restore stops with %+v", readBackup(v))
 	}
 }

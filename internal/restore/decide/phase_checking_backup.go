@@ -26,6 +26,9 @@ func decideCheckingBackup(v *restore.View) *decision.Decision {
 	if d := cmp.Or(verifyStore(v), handlingLosses(rehearse)(v)); d != nil {
 		return d
 	}
+	if d := checkVerdict(v); d != nil {
+		return d
+	}
 	if v.Left {
 		return cleanUp()
 	}
@@ -37,6 +40,20 @@ func decideCheckingBackup(v *restore.View) *decision.Decision {
 		result.Message = "the backup can be restored: " + statement.DescribeBackup(v)
 	}
 	return result
+}
+
+// checkVerdict fails the verification of a backup that can be restored, but is late or in doubt.
+func checkVerdict(v *restore.View) *decision.Decision {
+	fault := ""
+	if v.Snapshot != nil {
+		fault = v.Snapshot.Fault
+	} else if v.Backup != nil && v.Backup.Late != "" {
+		fault = v.Backup.Late + ". To find the cause, run " + advice.Plugin("doctor").For(v.Cluster).Quoted()
+	}
+	if fault == "" {
+		return nil
+	}
+	return restore.Refuse(safety.RuleNone, v1alpha1.TaskReasonBackupInDoubt, "the backup can be restored. However, %s", fault)
 }
 
 // verifyStore reads etcd-druid's backup, if that is the source. It returns nil when the backup is known to be complete.
@@ -62,6 +79,11 @@ func rehearse(v *restore.View) *decision.Decision {
 	}
 	w := datasource.Sender(v).Maker
 	switch d := buildFromExternalSource(v); {
+	case v.IsCommandGone && v.Request.Source == v1alpha1.RestoreFromFile && !hasBuiltData(w):
+		return restore.Refuse(safety.RuleNoHopelessWait, v1alpha1.TaskReasonExpired,
+			"the command that uploads the snapshot has stopped. Run the command again")
+	case hasRefusedChoice(v):
+		return restore.Refuse(safety.RuleNone, v1alpha1.TaskReasonBackupUnusable, "%s", v.Snapshot.Fault)
 	case d != nil && d.Kind == decision.KindRefuse:
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonBackupUnusable, "the rehearsal of %s has failed: %s", datasource.Name(v), w.Message)
 	case d != nil:

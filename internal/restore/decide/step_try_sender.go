@@ -46,7 +46,7 @@ func trySenderVolume(v *restore.View) *decision.Decision {
 // later sends the data to the other workers.
 func buildFromExternalSource(v *restore.View) *decision.Decision {
 	sender := datasource.Sender(v)
-	if d := handleWorkerFailure(sender.Name, sender.Maker); d != nil {
+	if d := cmp.Or(refuseChoice(v), handleWorkerFailure(sender.Name, sender.Maker)); d != nil {
 		return d
 	}
 	file := v.Request.Source == v1alpha1.RestoreFromFile

@@ -33,7 +33,7 @@ func hashes(c *backend.Contents, ends []int64) (recent []v1alpha1.RestoreHash, s
 	checkpoint := func(revision int64) uint32 { return totals[revision].withoutLeases }
 	return recent, restore.Checksums{
 		Checkpoints: history.FormatCheckpoints(round, checkpoint), EndCheckpoints: history.FormatCheckpoints(ends, checkpoint),
-		Compacted: max(0, c.CompactRevision), Auth: sumAuth(c),
+		Compacted: max(0, c.CompactRevision), Auth: c.Auth(),
 	}
 }
 
@@ -41,17 +41,6 @@ func hashes(c *backend.Contents, ends []int64) (recent []v1alpha1.RestoreHash, s
 type keySum struct {
 	all           uint64
 	withoutLeases uint32
-}
-
-// sumAuth returns a checksum of the users, the roles and the switch for authentication.
-func sumAuth(c *backend.Contents) string {
-	total := backend.Sum(fmt.Append(nil, slices.Equal(c.Buckets["auth"]["authEnabled"], []byte{1})))
-	for _, bucket := range []string{"authUsers", "authRoles"} {
-		for name, value := range c.Buckets[bucket] {
-			total += backend.Sum(fmt.Appendln(nil, bucket, name, backend.Sum(value)))
-		}
-	}
-	return fmt.Sprintf("%x", total)
 }
 
 // sumKeys returns the checksum of the keys at each revision. It passes over the records once.

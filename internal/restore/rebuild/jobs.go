@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -76,7 +77,7 @@ func (p *Pod) buildFromSource(ctx context.Context) (made restore.Made, dir strin
 		if err := p.Programs.checkVersion(ctx, from.File); err != nil {
 			return err
 		}
-		report.Snapshot, report.File = from.Snapshot, from.Path
+		report.Snapshot, report.Choice = from.Snapshot, from.Choice
 		if p.Job.AddLog {
 			if report.Log, report.LogEnd, err = p.addLog(ctx, &from, work); err != nil {
 				return err
@@ -95,6 +96,7 @@ func (p *Pod) buildFromSource(ctx context.Context) (made restore.Made, dir strin
 				return err
 			}
 		}
+		addAuth(ctx, from.File, &report.From.Checksums)
 		if report.Keys, err = datadir.CountKeys(ctx, from.File); err != nil {
 			return err
 		}
@@ -127,7 +129,7 @@ func (p *Pod) rehearse(ctx context.Context, t Target, work string, report *resto
 		return fmt.Errorf("%w: etcd has started with %d keys at revision %d, but the backup has %d keys at revision %d",
 			ErrFinal, keys, started.Revision-restore.Bump, report.Keys, report.From.Revision)
 	}
-	report.Rehearsed = true
+	report.Rehearsed, report.EtcdVersion = true, p.Programs.etcdVersion(ctx)
 	return nil
 }
 
@@ -251,4 +253,12 @@ func (p *Pod) target(database string) (Target, error) {
 		t.Members = append(t.Members, Member{m.Name, m.PeerURLs})
 	}
 	return t, nil
+}
+
+// etcdVersion returns the whole version of the etcd program, or an empty string if the program does not print a version.
+func (p Programs) etcdVersion(ctx context.Context) string {
+	out, _ := exec.CommandContext(ctx, p.Etcd, "--version").Output()
+	first, _, _ := strings.Cut(string(out), "\n")
+	_, version, _ := strings.Cut(first, "Version: ")
+	return strings.TrimSpace(version)
 }

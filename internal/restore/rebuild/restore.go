@@ -14,6 +14,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
 // Member is a member of the new cluster.
@@ -46,8 +47,9 @@ type Database struct {
 	Unalarmed bool
 	// Bare is true if the database was given as a snapshot, but had no checksum.
 	Bare bool
-	// Snapshot has the name and the time of a snapshot on a PVC, and Path has its path there. Both are empty for other sources.
-	Snapshot, Path string
+	// Snapshot has the name and the time of a snapshot on a PVC, and Choice describes that snapshot. Both are zero for other sources.
+	Snapshot string
+	Choice   *v1alpha1.RestoreSnapshot
 }
 
 // stagingDir is the subdirectory of the data directory in which the data is built, so that only complete data appears in the final place.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -19,6 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
 // receivedFile is a file in the data directory that is written when the snapshot file has arrived. The file names the restore and the pod,
@@ -66,7 +68,7 @@ func (p *Pod) snapshot(ctx context.Context, work string) (d Database, err error)
 
 // copySnapshot copies the snapshot from the PVC. The Job that saves snapshots there never uses a member with a CORRUPT alarm.
 func (p *Pod) copySnapshot(ctx context.Context, to *Database) error {
-	kept, err := p.findSnapshot(ctx)
+	kept, choice, err := p.findSnapshot(ctx)
 	if err != nil {
 		return err
 	}
@@ -77,65 +79,102 @@ func (p *Pod) copySnapshot(ctx context.Context, to *Database) error {
 	if err != nil {
 		return err
 	}
-	linked, _ := os.Readlink(kept)
-	to.Path = p.pathOnClaim(filepath.Join(filepath.Dir(kept), cmp.Or(linked, filepath.Base(kept))))
-	name := filepath.Base(to.Path)
-	to.Unalarmed, to.Snapshot = snapshots.SavedByJob(name), snapshots.Describe(name, info.ModTime())
+	name := filepath.Base(choice.Location)
+	to.Choice, to.Unalarmed, to.Snapshot = choice, snapshots.SavedByJob(name), snapshots.Describe(name, info.ModTime())
 	return copyFile(ctx, kept, to.File)
 }
 
-// pathOnClaim returns the path of a file relative to the root of the PVC.
-func (p *Pod) pathOnClaim(file string) string {
-	return strings.TrimPrefix(file, filepath.Join(p.Old, restore.ArchiveDir)+"/")
+// ChoiceError means that the chosen snapshot is missing, damaged or in doubt.
+type ChoiceError struct{ Choice *v1alpha1.RestoreSnapshot }
+
+func (e *ChoiceError) Error() string { return e.Choice.Message }
+
+// chooseSnapshot returns the file to restore. A rehearsal makes the same checks as 'backup verify', and leaves any doubt to the verdict.
+func (p *Pod) chooseSnapshot(ctx context.Context, path string) (file string, choice *v1alpha1.RestoreSnapshot, err error) {
+	if p.Job.Path == restore.FetchedFile { // The snapshot's owner has already chosen.
+		text, err := os.ReadFile(path + choiceSuffix)
+		if err == nil {
+			err = json.Unmarshal(text, &choice)
+		}
+		return path, choice, err
+	}
+	selection, err := snapshots.AtPath(path, p.Job.Cluster)
+	if err != nil {
+		return "", nil, err
+	}
+	var chosen snapshots.Snapshot
+	if selection = selection.Before(p.Job.Before); p.Job.Rehearse {
+		chosen, file, err = selection.Verify(ctx)
+	} else {
+		chosen, file, err = selection.Fetch(ctx, func(snapshots.Snapshot) error { return nil })
+	}
+	chosen.Location = strings.TrimPrefix(cmp.Or(selection.PathOf(chosen), path)+"/", filepath.Join(p.Old, restore.ArchiveDir)+"/")
+	chosen.Location = strings.TrimSuffix(chosen.Location, "/")
+	switch choice = chosen.Record(); {
+	case errors.Is(err, snapshots.ErrUnfit), err == nil && file == "":
+		return "", nil, &ChoiceError{choice}
+	case err != nil:
+		return selection.PathOf(chosen), nil, err
+	}
+	return file, choice, nil
 }
 
+// choiceSuffix ends the name of the file beside restore.FetchedFile that describes the choice.
+const choiceSuffix = ".json"
+
 // findSnapshot returns the path of the snapshot on the PVC, and fails if the pod cannot read the snapshot.
-func (p *Pod) findSnapshot(ctx context.Context) (string, error) {
+func (p *Pod) findSnapshot(ctx context.Context) (string, *v1alpha1.RestoreSnapshot, error) {
 	path := filepath.Join(p.Old, restore.ArchiveDir, filepath.Join("/", p.Job.Path))
-	kept, err := snapshots.Find(ctx, path, p.Job.Cluster)
+	kept, choice, err := p.chooseSnapshot(ctx, path)
 	if err == nil {
 		var f *os.File
 		if f, err = os.Open(kept); err == nil {
-			return kept, f.Close()
+			return kept, choice, f.Close()
 		}
-		path = kept
 	}
+	return "", nil, cmp.Or(ctx.Err(), p.explainUnreadable(cmp.Or(kept, path), err))
+}
+
+// explainUnreadable returns the final error for a snapshot that cannot be used. The error names the owner if permission is missing.
+func (p *Pod) explainUnreadable(path string, err error) error {
 	err = fmt.Errorf("%w: %w", ErrFinal, err)
 	if !errors.Is(err, fs.ErrPermission) {
-		return "", err
+		return err
 	}
 	err = fmt.Errorf("%w. Make the snapshot readable for etcd's user, %d", err, os.Geteuid())
 	// The last visible element of the path is the one that denies access.
 	for ; strings.HasPrefix(path, p.Old); path = filepath.Dir(path) {
 		if info, hidden := os.Stat(path); hidden == nil {
 			if owner, ok := info.Sys().(*syscall.Stat_t); ok && int(owner.Uid) != os.Geteuid() {
-				return "", &OwnerError{err, int64(owner.Uid)}
+				return &OwnerError{err, int64(owner.Uid)}
 			}
 			break
 		}
 	}
-	return "", err
+	return err
 }
 
 // Fetch copies the snapshot from the PVC to a directory of the pod, so that another user can read the snapshot.
 func (p *Pod) Fetch(ctx context.Context, dir string) error {
-	kept, err := p.findSnapshot(ctx)
+	kept, choice, err := p.findSnapshot(ctx)
 	if owner := (*OwnerError)(nil); errors.As(err, &owner) {
 		return owner.error // no third user is tried
 	}
 	if err != nil {
 		return err
 	}
-	file := filepath.Join(dir, p.pathOnClaim(kept))
-	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+	text, err := json.Marshal(choice)
+	if err != nil {
 		return err
 	}
-	if err := copyFile(ctx, kept, file); err != nil {
+	file := filepath.Join(dir, restore.FetchedFile)
+	if err := errors.Join(os.MkdirAll(dir, 0o755), os.RemoveAll(file)); err != nil {
 		return err
 	}
-	// Use a link, because the file's own name shows whether the Job saved the snapshot.
-	link := filepath.Join(dir, restore.FetchedFile)
-	return errors.Join(os.Chmod(file, 0o644), os.RemoveAll(link), os.Symlink(p.pathOnClaim(kept), link))
+	if err := errors.Join(copyFile(ctx, kept, file), os.WriteFile(file+choiceSuffix, text, 0o600)); err != nil {
+		return err
+	}
+	return errors.Join(os.Chmod(file, 0o644), os.Chmod(file+choiceSuffix, 0o644))
 }
 
 // receive waits for the snapshot file. The file is sent only once, so receive fails in a container that restarted after the file had

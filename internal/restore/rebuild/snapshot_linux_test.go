@@ -38,7 +38,7 @@ func TestSnapshotOfAnotherUser(t *testing.T) {
 			t.Fatal(err)
 		}
 		denied := &OwnerError{}
-		if err := asUser(etcd, func() error { _, err := p.findSnapshot(t.Context()); return err }); !errors.As(err, &denied) || denied.Owner != owner {
+		if err := asUser(etcd, func() error { _, _, err := p.findSnapshot(t.Context()); return err }); !errors.As(err, &denied) || denied.Owner != owner {
 			t.Errorf("%s: %v", name, err)
 		}
 		if err := asUser(owner, func() error { return p.Fetch(t.Context(), fetched) }); err != nil {

@@ -107,6 +107,7 @@ func surveyMember(ctx context.Context, root string, job restore.Job) restore.Fou
 			found.Version = safety.ClusterMinor(string(version))
 		}
 	}
+	addAuth(ctx, databaseIn(paths.Data), &found.Checksums)
 	found.V2Keys, found.Terms, found.Origin = s.V2Keys, lastTerms(s.Terms), formatOrigin(s.Origin)
 	for _, a := range s.Alarms {
 		alarm := model.Alarm{Type: a.Type}

@@ -98,26 +98,34 @@ func (c *Client) readBackupSet(ctx context.Context, r *objects) (set *statefulse
 
 // backupClaimName returns the name of the temporary PVC to which the backup is restored.
 func backupClaimName(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) string {
-	return kubeclient.RestoreName(t, cluster.Key.Name, "scratch")
+	return kubeclient.RestoreName(t, cluster.Key.Name, roleScratch)
 }
 
-// createBackupClaim creates the temporary PVC to which the backup is restored. The PVC gets the settings of the first member's PVC, because the
-// claim template keeps its old size and StorageClass after the volumes were enlarged or moved.
-func (c *Client) createBackupClaim(ctx context.Context, r *objects) (*corev1.PersistentVolumeClaim, error) {
+// mountBackupVolume creates and mounts the temporary PVC to which the backup is restored. A task that only verifies the backup gets an
+// emptyDir if no volume can be provisioned. The PVC gets the settings of the first member's PVC, because the claim template
+// keeps its old size and StorageClass after the volumes were enlarged or moved.
+func (c *Client) mountBackupVolume(ctx context.Context, r *objects, to *corev1.Pod, as string) error {
 	// The PVCs are listed again, because the backup can belong to another cluster than the task's.
 	client := c.api.Core.PersistentVolumeClaims(r.t.Namespace)
 	claims, err := client.List(ctx, metav1.ListOptions{})
 	if err != nil {
-		return nil, fmt.Errorf("listing the PVCs in namespace %s: %w", r.t.Namespace, err)
+		return fmt.Errorf("listing the PVCs in namespace %s: %w", r.t.Namespace, err)
 	}
 	set := &r.set.Set
 	pod := fmt.Sprintf("%s-%d", set.Name, cmp.Or(set.Spec.Ordinals, &appsv1.StatefulSetOrdinals{}).Start)
 	origin := volumes.ClaimOrigin(set, claims.Items, pod, model.ClaimName(r.templates()[0].Name, pod), r.cluster.ClaimIntent)
-	claim := &corev1.PersistentVolumeClaim{ObjectMeta: restoreMeta(r.t, backupClaimName(r.cluster, r.t), "scratch", ""), Spec: origin.Derive().Spec}
-	if _, err := client.Create(ctx, claim, kubeclient.CreateOptions()); err != nil && !apierrors.IsAlreadyExists(err) {
-		return nil, fmt.Errorf("creating PVC %s/%s for the restored backup: %w", r.t.Namespace, claim.Name, err)
+	claim := &corev1.PersistentVolumeClaim{ObjectMeta: restoreMeta(r.t, backupClaimName(r.cluster, r.t), roleScratch, ""), Spec: origin.Derive().Spec}
+	if request := r.t.Spec.Config.Restore; restore.IsTrue(request.VerifyOnly) && request.BackupOf == "" {
+		if isStatic, err := c.lacksProvisioner(ctx, claim); isStatic || err != nil {
+			r.mountEmptyDir(to, as, claim, worker.OldDir)
+			return err
+		}
 	}
-	return claim, nil
+	if _, err := client.Create(ctx, claim, kubeclient.CreateOptions()); err != nil && !apierrors.IsAlreadyExists(err) {
+		return fmt.Errorf("creating PVC %s/%s for the restored backup: %w", r.t.Namespace, claim.Name, err)
+	}
+	worker.MountClaim(to, as, claim.Name, worker.OldDir)
+	return nil
 }
 
 // ReadBackup creates a pod in which the cluster's own backup sidecar restores the latest backup to a new volume. The agent then checks the
@@ -139,23 +147,32 @@ func (c *Client) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1al
 	if err != nil {
 		return err
 	}
-	from := &r.set.Set.Spec.Template
-	sidecar, templates := backupSidecar(&from.Spec), r.templates()
-	peer, err := c.readFirstPeer(ctx, t.Namespace, &r.set.Set, sidecar)
-	if err != nil {
-		return err
-	}
-	claim, err := c.createBackupClaim(ctx, r)
-	if err != nil {
-		return err
-	}
 	pod.Name, pod.Labels[v1alpha1.LabelRestoreRole] = kubeclient.RestoreName(t, cluster.Key.Name, roleBackup), roleBackup
 	pod.Annotations[annotationAnnounced] = fmt.Sprint(announced.Revision, announced.Time.Unix())
-	r.copyAccessLabels(pod)
 	// A restart would fail, because the sidecar does not restore to a directory that contains data.
 	pod.Spec.RestartPolicy = corev1.RestartPolicyNever
 	pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, "--keys")
-	worker.MountClaim(pod, templates[0].Name, claim.Name, worker.OldDir)
+	if err := c.mountRestoredBackup(ctx, r, pod, r.templates()[0].Name); err != nil {
+		return err
+	}
+	return c.workers.Create(ctx, r.builder, pod)
+}
+
+// mountRestoredBackup gives a worker a volume with the given name, and an init container that restores the latest backup to that volume.
+func (c *Client) mountRestoredBackup(ctx context.Context, r *objects, pod *corev1.Pod, as string) error {
+	from := &r.set.Set.Spec.Template
+	sidecar, templates := backupSidecar(&from.Spec), r.templates()
+	if sidecar == nil {
+		return fmt.Errorf("reading the backup for %s: the StatefulSet has no backup sidecar with a store", r.cluster.Key.Resource())
+	}
+	peer, err := c.readFirstPeer(ctx, r.t.Namespace, &r.set.Set, sidecar)
+	if err != nil {
+		return err
+	}
+	if err := c.mountBackupVolume(ctx, r, pod, as); err != nil {
+		return err
+	}
+	r.copyAccessLabels(pod)
 	reads, data := newRestoringSidecar(sidecar, peer), pod.Spec.Volumes[len(pod.Spec.Volumes)-1].Name
 	// Keep the sidecar's mount paths, because its flags refer to them. The temporary PVC takes the place of the member's data volume. The other
 	// volumes provide credentials and configuration.
@@ -174,7 +191,7 @@ func (c *Client) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1al
 		reads.VolumeMounts = append(reads.VolumeMounts, mount)
 	}
 	pod.Spec.InitContainers = append(pod.Spec.InitContainers, reads)
-	return c.workers.Create(ctx, r.builder, pod)
+	return nil
 }
 
 // copyAccessLabels copies the members' labels to a pod, because network policies and cloud identities may grant access to the store by label.

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -18,7 +19,8 @@ import (
 // also deletes the temporary PVCs, and ends the retention that protected the new volumes while they moved between PVCs.
 
 // RemoveWorkers deletes the workers and their NetworkPolicy. If all is true, the remaining temporary PVCs are deleted too, with those volumes that
-// are not retained. Before the point of no return, the new volumes are deleted even if they are retained. AddPartition is undone as well.
+// are not retained. Before the point of no return, the new volumes are deleted even if they are retained. So is the copy of a backup.
+// AddPartition is undone as well.
 // The Secret is garbage collected with the task, because deleting the Secret would require permission to delete any Secret.
 func (c *Client) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, all bool) error {
 	r, err := c.readObjects(ctx, cluster, t)
@@ -43,12 +45,16 @@ func (c *Client) removeClaims(ctx context.Context, r *objects) error {
 		var err error
 		switch {
 		case p.Labels[v1alpha1.LabelRestoreOf] != string(r.t.UID):
+			continue
 		case p.Spec.DataSource != nil: // The volume is a copy of a VolumeSnapshot, which a StorageClass must not retain.
 			err = c.volumes.DeleteWithVolume(ctx, p)
-		case p.Labels[v1alpha1.LabelRestoreRole] == roleVolume && !r.isPastReturn():
+		case p.Labels[v1alpha1.LabelRestoreRole] == roleScratch, p.Labels[v1alpha1.LabelRestoreRole] == roleVolume && !r.isPastReturn():
 			err = c.volumes.DeleteWithVolumeIfListable(ctx, p)
 		default:
 			err = c.volumes.DeleteByReclaimPolicy(ctx, p)
+		}
+		if err == nil && restore.IsTrue(r.t.Spec.Config.Restore.VerifyOnly) {
+			err = c.noteKeptVolume(ctx, r, p)
 		}
 		if err != nil {
 			return err

@@ -26,9 +26,11 @@ func TestWorkVolumeOfRetainingClass(t *testing.T) {
 		"after the point of no return":  {role: roleVolume, isPastReturn: true},
 		"a static volume":               {role: roleVolume, isStatic: true},
 		"volumes cannot be listed":      {role: roleVolume, isUnlisted: true},
+		"the copy of a backup":          {role: roleScratch, isDeleted: true},
 		"an archive that was read":      {role: roleArchive},
 	} {
 		task := &v1alpha1.EtcdMemberTask{Namespace: "ns", Name: "restore", UID: "task"}
+		task.Spec.Config.Restore = &v1alpha1.Restore{VerifyOnly: new(!c.isPastReturn)}
 		if c.isPastReturn {
 			task.Status.Members = []v1alpha1.TaskMemberStatus{{Name: "main-0", Claims: []v1alpha1.TaskClaim{{Name: "data-main-0"}}}}
 		}
@@ -43,7 +45,8 @@ func TestWorkVolumeOfRetainingClass(t *testing.T) {
 		api.PrependReactor("list", "persistentvolumes", func(clienttesting.Action) (bool, runtime.Object, error) {
 			return c.isUnlisted, nil, apierrors.NewForbidden(corev1.Resource("persistentvolumes"), "", errors.New("no permission"))
 		})
-		client := &Client{volumes: volumes.New(&kubeclient.Clients{Core: api.CoreV1()})}
+		clients := &kubeclient.Clients{Core: api.CoreV1()}
+		client := &Client{api: clients, volumes: volumes.New(clients)}
 		if err := client.removeClaims(t.Context(), &objects{t: task, claims: []corev1.PersistentVolumeClaim{*claim}}); err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
@@ -51,6 +54,9 @@ func TestWorkVolumeOfRetainingClass(t *testing.T) {
 		_, err := api.CoreV1().PersistentVolumeClaims("ns").Get(t.Context(), claim.Name, metav1.GetOptions{})
 		if policy := pv.Spec.PersistentVolumeReclaimPolicy; (policy == corev1.PersistentVolumeReclaimDelete) != c.isDeleted || !apierrors.IsNotFound(err) {
 			t.Errorf("%s: the volume has the policy %s, and reading the PVC gives %v", name, policy, err)
+		}
+		if isNamed := len(task.Status.Warnings) == 1; isNamed != (!c.isDeleted && !c.isPastReturn) {
+			t.Errorf("%s: a rehearsal has the warnings %q", name, task.Status.Warnings)
 		}
 	}
 }

@@ -72,7 +72,7 @@ func (c *Client) prepareRebuild(ctx context.Context, cluster *model.Cluster, t *
 		return nil, err
 	}
 	if source.Rehearse { // No other member gets the data.
-		return r, c.createClaimsOf(ctx, r, r.member(source.Member.Name), "")
+		return r, c.prepareRehearsal(ctx, r, source)
 	}
 	if err := c.createClaims(ctx, r, source); err != nil {
 		return nil, err
@@ -178,6 +178,8 @@ func (c *Client) createSender(ctx context.Context, r *objects, request restore.R
 		err = mountAsOwner(pod, from.ClaimName, owner, job)
 	case from.Source == v1alpha1.RestoreFromArchive:
 		err = c.mountArchive(ctx, r, pod, r.requestedArchive())
+	case job.Archive && job.Rehearse && r.claim(backupClaimName(r.cluster, r.t)) == nil: // The first copy of the backup was in an emptyDir.
+		err = c.mountRestoredBackup(ctx, r, pod, restore.ArchiveDir)
 	case job.Archive || job.Snapshot:
 		worker.MountClaim(pod, restore.ArchiveDir, cmp.Or(from.ClaimName, backupClaimName(r.cluster, r.t)), worker.OldDir)
 	case !job.Upload && !job.Uploaded:
@@ -211,7 +213,11 @@ func (c *Client) createTryingSender(ctx context.Context, r *objects, request res
 // createMaker creates a Maker whose node is chosen as a member's node would be.
 func (c *Client) createMaker(ctx context.Context, r *objects, pod *corev1.Pod, member string) error {
 	pod.Spec.TopologySpreadConstraints = r.spreadConstraints()
-	r.mountNew(pod, member)
+	if r.usesEmptyDir {
+		r.mountEmptyDirs(pod, member)
+	} else {
+		r.mountNew(pod, member)
+	}
 	r.mountCertificate(pod)
 	preferred := pod.DeepCopy()
 	r.preferSeparateNodes(preferred, member)

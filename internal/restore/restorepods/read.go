@@ -37,6 +37,8 @@ const (
 	roleVolume = "volume"
 	// roleArchive marks the temporary PVC of an archive.
 	roleArchive = "archive"
+	// roleScratch marks the temporary PVC to which etcd-druid's backup is restored.
+	roleScratch = "scratch"
 )
 
 // objects contains the Kubernetes objects of a cluster and of its restore, as they were read.
@@ -56,6 +58,8 @@ type objects struct {
 	neighbours       []corev1.Pod
 	// builder is set by newPod.
 	builder worker.Builder
+	// usesEmptyDir is set by prepareRehearsal.
+	usesEmptyDir bool
 }
 
 // ReadRestore reads the Kubernetes objects of a cluster and of its restore, and returns the facts that decisions need.
@@ -105,7 +109,7 @@ func (c *Client) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1a
 	}
 	err = errors.Join(c.addSettings(ctx, r.set, &o.Set, all), c.addScheduled(ctx, r, o))
 	if restore.IsTrue(t.Spec.Config.Restore.VerifyOnly) { // Such a task neither reads nor stops a member.
-		return o, err
+		return o, errors.Join(err, c.addSchedule(ctx, r, o))
 	}
 	return o, errors.Join(err, c.addVolumes(ctx, r, o), c.addRestarts(ctx, r, o))
 }

@@ -64,6 +64,7 @@ func (r *objects) maker(pod *corev1.Pod) restore.Worker {
 	}
 	w.Work, w.Sender, w.Draft, w.IsSender = request.Work, request.Sender, request.Draft, hasRole(pod, roleSource)
 	w.OldVolumesOf, w.IsSmall = pod.Annotations[annotationOldVolumesOf], pod.Annotations[annotationSmall] != ""
+	w.HasEmptyDir = pod.Annotations[annotationEmptyDir] != ""
 	// A restarted sender becomes ready only after reporting, so waiting would not bring a missing report.
 	if request.ExitsToReport && w.Ready && w.Failures > 0 && !w.Made.Source {
 		w.Failures, w.Message = restore.MaxFailures, fmt.Sprintf(unreadableReport, pod.Name, pod.Spec.NodeName)

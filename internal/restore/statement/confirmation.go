@@ -93,6 +93,7 @@ func listWarnings(v *restore.View) []string {
 		return []string{warnOfScript(v)}
 	}
 	warnings := []string{safety.WarnOfOtherFiles(newcluster.OtherFiles(v)), warnOfWaitingScript(v), warnOfUnverifiedResult(v), warnOfBlockedOwner(v)}
+	warnings = append(warnings, warnOfAuth(v), warnOfLocks(v))
 	if v.Script.InPods {
 		return append([]string{safety.PodsStillErase}, warnings...)
 	}

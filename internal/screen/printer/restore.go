@@ -2,17 +2,20 @@ package printer
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
+	"path"
 	"slices"
 	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/duration"
-
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -87,8 +90,34 @@ func WriteBackup(w io.Writer, b *v1alpha1.RestoreBackup) error {
 	return table.Write(w)
 }
 
-// WriteRehearsal prints the backup that a task has restored as a test.
-func WriteRehearsal(w io.Writer, r *v1alpha1.RestoreRehearsal) error {
+// WriteVerification prints the result of a task that has verified a backup. The last line has the verdict.
+func WriteVerification(w io.Writer, r *v1alpha1.TaskRestore) (err error) {
+	facts := ""
+	switch rehearsal := r.Rehearsal; {
+	case rehearsal != nil:
+		facts = strings.TrimSpace("etcd "+rehearsal.EtcdVersion) + " has started on the restored data"
+		if ptr.Deref(rehearsal.EmptyDir, false) {
+			facts += ". The StorageClass has no provisioner, so an emptyDir was used, and the time predicts nothing"
+		}
+		err = writeRehearsal(w, rehearsal)
+	case r.Backup != nil:
+		err = WriteBackup(w, r.Backup)
+	}
+	return errors.Join(err, WriteVerdict(w, r.Verdict, facts, r.Snapshot))
+}
+
+// WriteVerdict prints one line for an auditor. The line ends like a line of sha256sum. facts may be empty, and s may be nil.
+func WriteVerdict(w io.Writer, verdict v1alpha1.BackupVerdict, facts string, s *v1alpha1.RestoreSnapshot) error {
+	line := "Verdict: " + string(verdict) + advice.Prefixed(". ", facts)
+	if s != nil && s.SHA256 != "" {
+		line += ". SHA-256: " + s.SHA256 + "  " + path.Base(s.Location)
+	}
+	_, err := fmt.Fprintln(w, screen.Sanitize(line))
+	return err
+}
+
+// writeRehearsal prints the backup that a task has restored as a test.
+func writeRehearsal(w io.Writer, r *v1alpha1.RestoreRehearsal) error {
 	taken, age := unknown, unknown
 	seconds := func(n *int64) string { return duration.HumanDuration(time.Duration(*n) * time.Second) }
 	if r.TakenAt != nil {

@@ -33,12 +33,12 @@ func WriteTasks(w io.Writer, tasks []v1alpha1.EtcdMemberTask, now time.Time, o S
 		if d, begun := task.Took(t, now); begun {
 			took = duration.HumanDuration(d)
 		}
-		done := ""
-		if p := task.ProgressOf(t); !typ.Has(task.NotByMember) {
+		done, verifies := "", task.VerificationKind(t.Spec.Config)
+		if p := task.ProgressOf(t); !typ.Has(task.NotByMember) && verifies == "" {
 			done = fmt.Sprintf("%d/%d", p.Done+p.Skipped, p.Members)
 		}
-		row := []string{t.Name, task.Key(t).Argument(), string(typ), cmp.Or(string(t.Status.Phase), "<new>"), t.Status.Reason, done, took,
-			since(t.CreationTimestamp.Time, now)}
+		row := []string{t.Name, task.Key(t).Argument(), cmp.Or(verifies, string(typ)), cmp.Or(string(t.Status.Phase), "<new>"), t.Status.Reason,
+			done, took, since(t.CreationTimestamp.Time, now)}
 		if o.Namespaces {
 			row = append([]string{t.Namespace}, row...)
 		}

@@ -265,7 +265,7 @@ func (p *pass) explainWait(ctx context.Context, g group) (string, error) {
 }
 
 func explainWaitForTasks(g group, tasks []v1alpha1.EtcdMemberTask) string {
-	if other := task.Holder(slices.DeleteFunc(slices.Clone(tasks), g.isAwaitedBy)); other != nil {
+	if other := task.Holder(slices.DeleteFunc(task.WithoutVerifications(tasks), g.isAwaitedBy)); other != nil {
 		return "The action waits until task " + other.Name + " has ended."
 	}
 	if slices.ContainsFunc(g, func(m *v1alpha1.EtcdMember) bool { _, is := overtaken(m, tasks, time.Now()); return is }) {

@@ -213,7 +213,7 @@ func assessAtTurn(planned document.PlannedCluster, typ task.Type, o Observation,
 	if was, is := planned.Storage, entry.Storage; was.Before > 0 && is.Before > max(was.Before, is.After) {
 		return postpone(ReasonEnlarged, "the cluster's storage has grown since the plan was created, and the task would shrink the volumes. Create a new plan")
 	}
-	if other := task.Holder(others); other != nil {
+	if other := task.Holder(task.WithoutVerifications(others)); other != nil {
 		return postpone(v1alpha1.TaskReasonOtherTask, "task/%s in the same namespace has not finished", other.Name)
 	}
 	if next, err := planner.NextRun(o.Report.Etcd.Value.DefragSchedule, now.Add(-sidecarMargin)); err == nil && next.Before(now.Add(sidecarMargin)) &&

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -35,7 +34,7 @@ func (p *pass) handleLockHolder(ctx context.Context, name string) (time.Duration
 	switch {
 	case err != nil || holder == nil || holder.Status.Phase.Finished():
 		return pollInterval, err
-	case task.OnlyVerifies(holder.Spec.Config) && !canFollow(t, holder):
+	case task.YieldsTo(holder, t.Spec.Config, p.now()):
 		return p.awaitEnd(ctx, holder, "use the cluster")
 	case task.IsArchiveAction(t) && holder.Spec.Config.Restore != nil && holder.Status.StartedAt == nil:
 		return pollInterval, nil // The restore is about to release the lock for this action.
@@ -77,11 +76,6 @@ func (p *pass) handleLockHolder(ctx context.Context, name string) (time.Duration
 		}
 	}
 	return p.awaitEnd(ctx, holder, "repair the cluster")
-}
-
-// canFollow reports whether the command that has created a task can follow the lock's holder instead. Nobody may be left to upload the holder's file.
-func canFollow(t, holder *v1alpha1.EtcdMemberTask) bool {
-	return holder.Spec.Config.Restore.Source != v1alpha1.RestoreFromFile && equality.Semantic.DeepEqual(t.Spec.Config, holder.Spec.Config)
 }
 
 // awaitEnd makes the holder of the lock give way, and waits for its cleanup. The purpose completes the holder's last message.

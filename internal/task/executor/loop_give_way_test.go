@@ -117,7 +117,8 @@ func TestVerificationGivesWay(t *testing.T) {
 		givesWay      bool
 	}{
 		"to a task that is no repair":   {verifies(v1alpha1.RestoreFromBackup), archives(), true},
-		"to a repeated upload":          {verifies(v1alpha1.RestoreFromFile), verifies(v1alpha1.RestoreFromFile), true},
+		"if nobody uploads its file":    {verifies(v1alpha1.RestoreFromFile), verifies(v1alpha1.RestoreFromFile), true},
+		"not to another rehearsal":      {verifies(v1alpha1.RestoreFromClaim), verifies(v1alpha1.RestoreFromFile), false},
 		"not to a task that can follow": {verifies(v1alpha1.RestoreFromBackup), verifies(v1alpha1.RestoreFromBackup), false},
 	} {
 		t.Run(name, func(t *testing.T) {

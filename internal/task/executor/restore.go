@@ -197,6 +197,7 @@ func (e *restoreEngine) read(ctx context.Context, c *model.Cluster, t *v1alpha1.
 	objects, err := e.restorer.ReadRestore(ctx, c, t)
 	if err == nil {
 		e.c, e.view = c, restoreView(t, c, objects, e.now())
+		e.recordSnapshot(t)
 	}
 	return err
 }
@@ -207,6 +208,7 @@ func (e *restoreEngine) action(name step.Name) (action, bool) {
 }
 
 func (e *restoreEngine) conclude(ctx context.Context, d decision.Decision) (v1alpha1.TaskPhase, error) {
+	e.recordVerdict(d)
 	if d.Kind == decision.KindRefuse && e.view.StoppedReplicas == 0 && !e.view.Started {
 		return v1alpha1.TaskRejected, nil // The task has only read data, and has not changed the cluster.
 	}
@@ -285,7 +287,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		Druid: c.Key.Kind == model.KindEtcd, Suspended: st.Workload != nil && len(st.Workload.Suspended) > 0,
 		Live: map[string]restore.Live{}, LastProgress: lastProgressAt(t),
 		LargestDB: estimate.LargestDatabase(c, t), SnapshotLocation: t.Annotations[v1alpha1.AnnotationSnapshotLocation],
-		Access: c.Access, Script: safety.FindErasingScript(c), EarlierClaims: c.EarlierClaims,
+		Access: c.Access, Script: safety.FindErasingScript(c), EarlierClaims: c.EarlierClaims, IsCommandGone: task.AttendanceOf(t).IsGone(now),
 		IsPlan: metav1.HasAnnotation(t.ObjectMeta, v1alpha1.AnnotationPlan), AllowDowntime: ptr.Deref(t.Spec.AllowDowntime, false),
 	}
 	if st.Restore != nil && st.Restore.AskedAt != nil {

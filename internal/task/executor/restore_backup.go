@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/backups"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -51,6 +52,9 @@ func (e *restoreEngine) readBackup(ctx context.Context) error {
 // recordBackup records what the pod has found in the backup.
 func (e *restoreEngine) recordBackup() {
 	e.restoreStatus().Backup = storedBackup(e.view.BackupReader)
+	if e.view.Request.BackupOf == "" && restore.IsTrue(e.view.Request.VerifyOnly) {
+		e.restoreStatus().Backup.Late = backups.DescribeLateStore(e.c, e.now())
+	}
 	if found, err := e.view.BackupReader.Found(); e.view.Request.BackupOf == "" && err == nil {
 		e.recordVersion(found.Version) // There may be no member left to report the version.
 	}

@@ -181,6 +181,9 @@ func (e *restoreEngine) commonJob() (restore.Job, error) {
 		job.Upload, job.Uploaded = !e.view.HasStoppedMembers(), e.view.HasStoppedMembers()
 	case v1alpha1.RestoreFromClaim:
 		job.Snapshot, job.Path, job.Cluster = true, from.Path, e.c.Key.Name
+		if from.Before != nil {
+			job.Before = from.Before.Time
+		}
 	default:
 		job.Archive = true
 	}

@@ -257,6 +257,7 @@ func foundData(data v1alpha1.RestoreData, f *restore.Found) v1alpha1.RestoreData
 	data.MemberID, data.Unapplied, data.Recovery = v1alpha1.EtcdID(f.MemberID), f.Unapplied, f.Recovery
 	data.Inconsistent, data.WithoutLog, data.Hashes = onlyTrue(f.Inconsistent), onlyTrue(f.WithoutLog), f.Hashes
 	data.Checkpoints, data.CompactRevision, data.Auth = truncate(f.Checkpoints, 512), f.Compacted, truncate(f.Auth, 16)
+	data.AuthEnabled = onlyTrue(f.AuthEnabled)
 	addFiles(&data, f)
 	if f.Size > 0 {
 		data.DBSize = resource.NewQuantity(f.Size, resource.BinarySI)

@@ -40,9 +40,18 @@ func IsSameTask(requested, stored *v1alpha1.EtcdMemberTask) bool {
 		if done := task.ProgressOf(stored); compacts(x) && compacts(y) && done.Done+done.Skipped == done.Members {
 			x.Defragment.CompactAfter = y.Defragment.CompactAfter
 		}
+		if x.Restore != nil && y.Restore != nil && HasSameAge(requested, stored) {
+			x.Restore.Before = y.Restore.Before
+		}
 		return equality.Semantic.DeepEqual(x, y)
 	}
 	return false
+}
+
+// HasSameAge reports whether two restores were requested with the same --from and --before. An age gives another time in each run.
+func HasSameAge(requested, stored *v1alpha1.EtcdMemberTask) bool {
+	typed := requested.Annotations[v1alpha1.AnnotationSnapshotBefore]
+	return typed != "" && typed == stored.Annotations[v1alpha1.AnnotationSnapshotBefore]
 }
 
 // isSameSoak also accepts a request without a soak for the default that earlier releases have stored.

@@ -224,6 +224,11 @@ var ruleCases = map[string]ruleCase{
 		accepted: []string{"{}", "{spec: {config: {restore: {source: File, claimName: null, path: null}}}}"},
 		refused:  []string{"{spec: {config: {restore: {claimName: null}}}}", "{spec: {config: {restore: {source: File, path: null}}}}"},
 	},
+	"EtcdMemberTask spec.config.restore: before may be set only if source is Claim": {
+		example:  "etcdmembertask-restore-rehearsal",
+		accepted: []string{"{}", "{spec: {config: {restore: {source: File, claimName: null, before: null}}}}"},
+		refused:  []string{"{spec: {config: {restore: {source: File, claimName: null}}}}"},
+	},
 	"EtcdMemberTask spec.config.restore: path may be set only if source is Claim": {
 		example:  "etcdmembertask-restore-claim",
 		accepted: []string{"{}", "{spec: {config: {restore: {path: null}}}}"},

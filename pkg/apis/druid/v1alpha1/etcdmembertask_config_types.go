@@ -174,6 +174,7 @@ const (
 // +kubebuilder:validation:XValidation:rule="!(has(self.rehearse) || has(self.scheduledClaim)) || (has(self.verifyOnly) && self.verifyOnly)",message="rehearse and scheduledClaim may be set only if verifyOnly is true"
 // +kubebuilder:validation:XValidation:rule="has(self.claimName) == (self.source == 'Claim')",message="claimName must be set if, and only if, source is Claim"
 // +kubebuilder:validation:XValidation:rule="!has(self.path) || self.source == 'Claim'",message="path may be set only if source is Claim"
+// +kubebuilder:validation:XValidation:rule="!has(self.before) || self.source == 'Claim'",message="before may be set only if source is Claim"
 // +kubebuilder:validation:XValidation:rule="!has(self.backupOf) || self.source == 'Backup'",message="backupOf may be set only if source is Backup"
 // +kubebuilder:validation:XValidation:rule="!has(self.oldCluster) || (has(self.newCluster) && self.newCluster)",message="oldCluster may be set only if newCluster is true"
 type Restore struct {
@@ -232,6 +233,9 @@ type Restore struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	Path string `json:"path,omitempty"`
+	// before restricts the choice to the snapshots whose file names have an earlier time. The path must be a directory.
+	// +optional
+	Before *metav1.Time `json:"before,omitempty"`
 	// archiveName is the name of an archived PersistentVolume, as listed in another task's status. The field is required for source
 	// Archive, and is not allowed otherwise.
 	// +optional

@@ -104,7 +104,13 @@ type TaskRestore struct {
 	// backup is the result of reading the latest backup from the store.
 	// +optional
 	Backup *RestoreBackup `json:"backup,omitempty"`
-	// rehearsal is the result of a successful rehearsal.
+	// snapshot describes the snapshot that was chosen on a PVC, or that the client uploads.
+	// +optional
+	Snapshot *RestoreSnapshot `json:"snapshot,omitempty"`
+	// verdict is Passed or Failed when a task with verifyOnly has ended. The field is absent if the task has ended without checking the backup.
+	// +optional
+	Verdict BackupVerdict `json:"verdict,omitempty"`
+	// rehearsal is set when etcd has started on the restored data.
 	// +optional
 	Rehearsal *RestoreRehearsal `json:"rehearsal,omitempty"`
 	// fromBackup is true if the task restores the backup instead of a member's data.
@@ -255,6 +261,10 @@ type RestoreBackup struct {
 	// revision. The field is absent if the time is unknown.
 	// +optional
 	TakenAt *metav1.Time `json:"takenAt,omitempty"`
+	// late says which snapshots were overdue when the backup was read. That fails a task with verifyOnly, but never stops a restore.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Late string `json:"late,omitempty"`
 	// checkpoints lists checksums of the keys at round revisions, in the same form as for a member's data.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
@@ -267,39 +277,6 @@ type RestoreBackup struct {
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:items:MaxLength=64
 	Alarms *[]string `json:"alarms,omitempty"` // The pointer keeps code compiling that compares this struct with ==.
-}
-
-// RestoreRehearsal is a backup from which a member's data was built, and on which etcd has started.
-type RestoreRehearsal struct {
-	// backup names the backup, in the form of the plugin's --from. The name of an uploaded file is what the client has stated.
-	// +required
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=2048
-	Backup string `json:"backup,omitempty"`
-	// takenAt is the time up to which the backup contains all writes. The time of a snapshot comes from the name that the plugin has given to
-	// the file. The field is absent if the time is unknown.
-	// +optional
-	TakenAt *metav1.Time `json:"takenAt,omitempty"`
-	// ageSeconds is the time from takenAt to the end of the rehearsal.
-	// +optional
-	AgeSeconds *int64 `json:"ageSeconds,omitempty"`
-	// revision is the last revision in the backup.
-	// +required
-	// +kubebuilder:validation:Minimum=1
-	Revision int64 `json:"revision,omitempty"`
-	// keys is the number of keys after etcd has started, excluding deleted keys.
-	// +required
-	// +kubebuilder:validation:Minimum=0
-	Keys *int64 `json:"keys,omitempty"`
-	// alarms lists the alarms that the restored data keeps, such as NOSPACE.
-	// +optional
-	// +listType=set
-	// +kubebuilder:validation:MaxItems=8
-	// +kubebuilder:validation:items:MaxLength=64
-	Alarms []string `json:"alarms,omitempty"`
-	// durationSeconds is the time from the task's first step until etcd had started. That includes the new volume and the upload of a file.
-	// +required
-	DurationSeconds *int64 `json:"durationSeconds,omitempty"`
 }
 
 // RestoreDataState is the state of a member's data: Sound, Corrupt, Lost, InUse or Unknown.
@@ -494,6 +471,10 @@ type RestoreData struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=16
 	Auth string `json:"auth,omitempty"`
+
+	// authEnabled is true if the data has authentication switched on.
+	// +optional
+	AuthEnabled *bool `json:"authEnabled,omitempty"`
 
 	// ends says what this data has where other copies end. The field is set only if checkpoints and entries have not settled a comparison.
 	// +optional

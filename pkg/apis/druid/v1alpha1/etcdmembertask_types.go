@@ -153,6 +153,13 @@ const AnnotationAttendedAt = "etcdmember.github.io/attended-at"
 // AnnotationSnapshotLocation, on a task that restores an uploaded snapshot, says where the user has that snapshot. Only printed commands use the value.
 const AnnotationSnapshotLocation = "etcdmember.github.io/snapshot-location"
 
+// AnnotationSnapshotChoice, on a task that restores an uploaded snapshot, is a RestoreSnapshot in JSON. The task copies the value to its status.
+const AnnotationSnapshotChoice = "etcdmember.github.io/snapshot-choice"
+
+// AnnotationSnapshotBefore, on a restore, has the values of --from and --before as the user has typed them. An age gives another time in each
+// run, so a repeated command recognizes its task by this annotation.
+const AnnotationSnapshotBefore = "etcdmember.github.io/snapshot-before"
+
 // AnnotationSnapshotDigest, on a task that restores an uploaded snapshot, is the SHA-256 digest of that file in hexadecimal. A repeated command
 // follows the task only if its own file has this digest.
 const AnnotationSnapshotDigest = "etcdmember.github.io/snapshot-digest"

@@ -257,6 +257,8 @@ const (
 	TaskReasonNoStore = "NoStore"
 	// TaskReasonBackupUnusable means that the latest backup cannot be restored completely.
 	TaskReasonBackupUnusable = "BackupUnusable"
+	// TaskReasonBackupInDoubt means that another snapshot may be better than the chosen one, or that a verified backup is late.
+	TaskReasonBackupInDoubt = "BackupInDoubt"
 	// TaskReasonNotFenced means that a member may still be running on an unreachable node.
 	TaskReasonNotFenced = "NotFenced"
 	// TaskReasonSurveying means that the task is reading the members' data.
