@@ -33,6 +33,11 @@ func BenchmarkCopyLatency(b *testing.B) {
 	c := production.Start(b, production.Options{
 		MiB: 1024, DiskBytesPerSecond: mbps * 1e6, LimitPerNode: true, Checkout: os.Getenv("PRODUCTION_CHECKOUT"),
 	})
+	measureLatencyDuring(b, c, "roll-volumes", "main", "--method=copy", "--storage-class="+lab.ClassStandard, "--yes")
+}
+
+// measureLatencyDuring reports the latency of writes before a command, and while the command copies data beside running members.
+func measureLatencyDuring(b *testing.B, c *production.Cluster, command ...string) {
 	c.WarmCache(b)
 	client := c.Connect(b, c.Leader(b))
 	var idle []time.Duration
@@ -68,7 +73,7 @@ func BenchmarkCopyLatency(b *testing.B) {
 			byCopiers[copiers] = append(byCopiers[copiers], latencies...)
 		}
 	})
-	c.Run(b, "roll-volumes", "main", "--method=copy", "--storage-class="+lab.ClassStandard, "--yes").MustSucceed(b)
+	c.Run(b, command...).MustSucceed(b)
 	cancel()
 	measuring.Wait()
 
