@@ -11,6 +11,7 @@ DATE    ?= $(shell git log -1 --format=%cI 2>/dev/null)
 # The names of the images, and the architectures to build them for, such as "amd64 arm64".
 IMAGE   ?= etcdmember.local/agent:dev
 CONTROLLER_IMAGE ?= etcdmember.local/controller:dev
+PLUGIN_IMAGE ?= etcdmember.local/plugin:dev
 ARCH    ?= $(shell go env GOARCH)
 PKG     := github.com/etcdmember/kubectl-etcdmember
 # The repository on GitHub that publishes the build. Its owner publishes the images and the chart, whose names must be in lower case.
@@ -83,21 +84,22 @@ bin/krew: bin/completions
 	@$(FOR_OWNER) .krew.yaml | go run ./hack/krew --tag '$(VERSION)' --archive $(KREW_ARCHIVE) >$@/etcdmember.yaml
 
 .PHONY: image
-image: $(ARCH:%=bin/etcdmember-agent-%.tar) $(ARCH:%=bin/etcdmember-controller-%.tar) ## Build the images of agent and controller for each ARCH into bin/, as archives for 'docker load' and the like
+image: $(ARCH:%=bin/etcdmember-agent-%.tar) $(ARCH:%=bin/etcdmember-controller-%.tar) $(ARCH:%=bin/kubectl-etcdmember-%.tar) ## Build the images of agent, controller and plugin for each ARCH into bin/, as archives for 'docker load' and the like
 
 # image-rule builds the image of a command: the command's name, and the variable with the image's name.
 define image-rule
-bin/etcdmember-$(1)-%.tar: FORCE
-	@GOOS=linux GOARCH=$$* go build -ldflags '$$(LDFLAGS)' -o bin/linux-$$*/etcdmember-$(1) ./cmd/etcdmember-$(1)
-	@go run ./hack/image --ref '$$($(2))' --arch $$* --version '$$(VERSION)' --commit '$$(COMMIT)' bin/linux-$$*/etcdmember-$(1) $$@
+bin/$(1)-%.tar: FORCE
+	@GOOS=linux GOARCH=$$* go build -ldflags '$$(LDFLAGS)' -o bin/linux-$$*/$(1) ./cmd/$(1)
+	@go run ./hack/image --ref '$$($(2))' --arch $$* --version '$$(VERSION)' --commit '$$(COMMIT)' bin/linux-$$*/$(1) $$@
 endef
-$(eval $(call image-rule,agent,IMAGE))
-$(eval $(call image-rule,controller,CONTROLLER_IMAGE))
+$(eval $(call image-rule,etcdmember-agent,IMAGE))
+$(eval $(call image-rule,etcdmember-controller,CONTROLLER_IMAGE))
+$(eval $(call image-rule,kubectl-etcdmember,PLUGIN_IMAGE))
 
 .PHONY: deploy
 deploy: bin/kubectl-etcdmember ## Build both images, push them to REGISTRY (kind, k3d and minikube need none), and install them in CONTEXT; asks first
 	@go run ./hack/deploy --context '$(CONTEXT)' --registry '$(REGISTRY)' --load '$(or $(LOAD),$(if $(REGISTRY),,$(ETCDMEMBER_LOAD)))' --pull-secret '$(PULL_SECRET)' --yes '$(YES)' \
-		--ldflags '$(LDFLAGS)' --version '$(VERSION)' --commit '$(COMMIT)' -- $(INSTALL_FLAGS)
+		--with-plugin '$(WITH_PLUGIN)' --ldflags '$(LDFLAGS)' --version '$(VERSION)' --commit '$(COMMIT)' -- $(INSTALL_FLAGS)
 
 .PHONY: generate
 generate: ## Regenerate deepcopy, CRDs, the Helm chart, the command reference, the runbooks and the tutorial

@@ -42,7 +42,7 @@ jobs:
       run: |
         GOBIN="$PWD/bin/tools" go install "github.com/google/go-containerregistry/cmd/crane@$(go list -m -f '{{.Version}}' github.com/google/go-containerregistry)"
         bin/tools/crane auth login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-        for image in agent controller; do
+        for image in agent controller plugin; do
           pushed=$(bin/tools/crane push --index "dist/images/$image" "$PACKAGES/$image:$TAG") # prints NAME@DIGEST
           echo "$image=${pushed#*@}" >>"$GITHUB_OUTPUT"
         done
@@ -58,6 +58,12 @@ jobs:
       with:
         subject-name: ${{ env.PACKAGES }}/controller
         subject-digest: ${{ steps.images.outputs.controller }}
+
+    - name: Attest the plugin's image
+      uses: actions/attest@v4.1.0
+      with:
+        subject-name: ${{ env.PACKAGES }}/plugin
+        subject-digest: ${{ steps.images.outputs.plugin }}
 
     - name: Attest the files of the release
       uses: actions/attest@v4.1.0
@@ -78,9 +84,9 @@ jobs:
     - name: Pull without credentials
       run: |
         bin/tools/crane auth logout ghcr.io
-        for package in agent:"$TAG" controller:"$TAG" charts/etcdmember:"${TAG#v}"; do
+        for package in agent:"$TAG" controller:"$TAG" plugin:"$TAG" charts/etcdmember:"${TAG#v}"; do
           if ! bin/tools/crane manifest "$PACKAGES/$package" >/dev/null; then
-            echo "::error::Users can't pull $PACKAGES/$package. Make all three packages public, and run this job again."
+            echo "::error::Users can't pull $PACKAGES/$package. Make all four packages public, and run this job again."
             exit 1
           fi
         done

@@ -51,7 +51,7 @@ func TestPush(t *testing.T) {
 	logIn := func(user string) (*registry, error) {
 		config := fmt.Sprintf(`{"auths":{%q:{"auth":%q},"other.example":{"auth":"YTpi"}}}`, host, base64.StdEncoding.EncodeToString([]byte(user)))
 		must(t, os.WriteFile(filepath.Join(dir, "config.json"), []byte(config), 0o600))
-		return newRegistry(host+"/team/", "v1+dirty")
+		return newRegistry(host+"/team/", "v1+dirty", (&deployment{withPlugin: "1"}).programs())
 	}
 	if _, err := logIn("me:wrong"); err == nil || !strings.Contains(err.Error(), "docker login "+host) {
 		t.Errorf("with a wrong password: %v", err)

@@ -18,12 +18,13 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/hack/image/images"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 )
 
 // deployment is one run.
 type deployment struct {
 	context, registry, load, pullSecret string
-	yes                                 string
+	yes, withPlugin                     string
 	ldflags, version, commit            string
 	plugin                              string
 	// installFlags are the user's flags of 'install'.
@@ -45,6 +46,7 @@ func main() {
 	flag.StringVar(&d.load, "load", "", "command that gives an image archive, its last argument, to all nodes")
 	flag.StringVar(&d.pullSecret, "pull-secret", "", "no: the nodes pull private images without a Secret")
 	flag.StringVar(&d.yes, "yes", "", "1: do not ask for confirmation")
+	flag.StringVar(&d.withPlugin, "with-plugin", "", "1: also deliver an image of the plugin, for CronJobs")
 	flag.StringVar(&d.ldflags, "ldflags", "", "flags of the linker")
 	flag.StringVar(&d.version, "version", "dev", "version of the binaries")
 	flag.StringVar(&d.commit, "commit", "", "commit that they are built from")
@@ -73,13 +75,13 @@ func (d *deployment) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	fmt.Printf("Cluster:  %s\nImages:   agent and controller for %s, %s\nInstall:  CRDs, roles, admission policies, and the controller in namespace %s\n",
-		c, strings.Join(c.architectures, " and "), way, namespace)
+	fmt.Printf("Cluster:  %s\nImages:   %s for %s, %s\nInstall:  CRDs, roles, admission policies, and the controller in namespace %s\n",
+		c, plural.Enumerate(d.programs()), strings.Join(c.architectures, " and "), way, namespace)
 	if err := d.confirm(); err != nil {
 		return err
 	}
 	refs := map[string]string{}
-	for _, program := range []string{"agent", "controller"} {
+	for _, program := range d.programs() {
 		specs, err := d.build(ctx, program, c.architectures)
 		if err != nil {
 			return err
@@ -107,6 +109,14 @@ func (d *deployment) run(ctx context.Context) error {
 	return nil
 }
 
+// programs returns the programs whose images are delivered.
+func (d *deployment) programs() []string {
+	if d.withPlugin != "" {
+		return []string{"agent", "controller", "plugin"}
+	}
+	return []string{"agent", "controller"}
+}
+
 func (d *deployment) validate() error {
 	switch {
 	case d.registry != "" && d.load != "":
@@ -115,6 +125,8 @@ func (d *deployment) validate() error {
 		return fmt.Errorf("PULL_SECRET=%s: the only value is no", d.pullSecret)
 	case d.yes != "" && d.yes != "1":
 		return fmt.Errorf("YES=%s: the only value is 1", d.yes)
+	case d.withPlugin != "" && d.withPlugin != "1":
+		return fmt.Errorf("WITH_PLUGIN=%s: the only value is 1", d.withPlugin)
 	}
 	// These flags would make 'install' do nothing, or do something other than what the user confirmed.
 	own := []string{"--context", "--kubeconfig", "--cluster", "--server", "-s", "--image", "--agent-image", "--dry-run", "--diff"}
@@ -146,7 +158,7 @@ func (d *deployment) delivery(c *cluster) (delivery, error) {
 	if d.registry == "" {
 		return newLoader(d.load, c)
 	}
-	return newRegistry(d.registry, d.version)
+	return newRegistry(d.registry, d.version, d.programs())
 }
 
 func (d *deployment) confirm() error {
@@ -171,6 +183,9 @@ func (d *deployment) confirm() error {
 func (d *deployment) build(ctx context.Context, program string, architectures []string) ([]images.Spec, error) {
 	var specs []images.Spec
 	name := "etcdmember-" + program
+	if program == "plugin" {
+		name = "kubectl-etcdmember"
+	}
 	for _, arch := range architectures {
 		fmt.Printf("building %s for linux/%s\n", name, arch)
 		binary := filepath.Join("bin", "linux-"+arch, name)

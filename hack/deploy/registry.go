@@ -24,9 +24,9 @@ type registry struct {
 var notInTag = regexp.MustCompile(`[^\w.-]`)
 
 // newRegistry checks that the user may push, before minutes are spent on building.
-func newRegistry(prefix, version string) (*registry, error) {
+func newRegistry(prefix, version string, programs []string) (*registry, error) {
 	r := &registry{prefix: strings.TrimSuffix(prefix, "/"), tags: map[string]name.Tag{}}
-	for _, program := range []string{"agent", "controller"} {
+	for _, program := range programs {
 		tag, err := name.NewTag(r.prefix + "/etcdmember-" + program + ":" + notInTag.ReplaceAllString(version, "-"))
 		if err != nil || strings.Contains(prefix, "://") {
 			return nil, fmt.Errorf("REGISTRY=%s is no repository: use a name like registry.example/team, without a scheme or a tag", prefix)

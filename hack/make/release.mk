@@ -9,8 +9,8 @@ release: bin/tools/goreleaser bin/tools/cyclonedx-gomod bin/completions manifest
 	@VERSION='$(VERSION)' DATE='$(DATE)' SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct) LDFLAGS='$(LDFLAGS)' $< release --snapshot --clean
 	@cp bin/install.yaml 'bin/etcdmember-$(VERSION:v%=%).tgz' dist/
 	@$(FOR_OWNER) .krew.yaml | go run ./hack/krew --tag '$(VERSION)' --checksums 'dist/kubectl-etcdmember_$(VERSION)_checksums.txt' >dist/etcdmember.yaml
-	@for program in agent controller; do \
-		go run -ldflags '$(OWNER_FLAGS)' ./hack/image layout --version '$(VERSION)' --commit '$(COMMIT)' dist/images/$$program dist/etcdmember-$${program}_linux_*/etcdmember-$$program || exit 1; \
+	@for image in agent=etcdmember-agent controller=etcdmember-controller plugin=kubectl-etcdmember; do program=$${image#*=}; \
+		go run -ldflags '$(OWNER_FLAGS)' ./hack/image layout --version '$(VERSION)' --commit '$(COMMIT)' dist/images/$${image%=*} dist/$${program}_linux_*/$$program || exit 1; \
 	done
 
 # The files that the archives of each system have beside the plugin.
