@@ -1721,6 +1721,32 @@ spec:
                               maxItems: 64
                               type: array
                               x-kubernetes-list-type: atomic
+                            restores:
+                              description: restores lists the latest of those restores.
+                                A backup has no cluster ID, and is recognized by its
+                                revision and its time.
+                              items:
+                                description: EarlierRestore is a restore that has
+                                  continued an archive, or has given the archive up.
+                                properties:
+                                  revision:
+                                    description: revision is the first revision of
+                                      the restored cluster.
+                                    format: int64
+                                    minimum: 1
+                                    type: integer
+                                  startedAt:
+                                    description: startedAt is when the restore began.
+                                    format: date-time
+                                    pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                                    type: string
+                                required:
+                                - revision
+                                - startedAt
+                                type: object
+                              maxItems: 8
+                              type: array
+                              x-kubernetes-list-type: atomic
                             volumes:
                               description: volumes lists the PersistentVolumes on
                                 which the cluster has continued.
@@ -2134,6 +2160,13 @@ spec:
                           description: final is true if the member is known not to
                             have continued on a copy of this data.
                           type: boolean
+                        givenUpAt:
+                          description: givenUpAt is when a restore has left out the
+                            archive with the user's consent. The field is absent if
+                            no restore has done so.
+                          format: date-time
+                          pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                          type: string
                         name:
                           description: name is the name of the PersistentVolume or
                             the VolumeSnapshot.
@@ -2245,6 +2278,13 @@ spec:
                     required:
                     - state
                     type: object
+                  bootstrapToken:
+                    description: |-
+                      bootstrapToken is the initial cluster token in the pod template. The restored members get the IDs that etcd derives from this
+                      token, so that etcd still refuses to bootstrap a member again. If the field is absent, the members get new IDs.
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
                   choices:
                     description: |-
                       choices lists the newest copy of each history, and the task's own source. The task sets the list when it refuses the source, and
@@ -2264,6 +2304,12 @@ spec:
                           type: string
                         createdAt:
                           description: createdAt is since when the volume exists.
+                          format: date-time
+                          pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                          type: string
+                        givenUpAt:
+                          description: givenUpAt is when an earlier restore has left
+                            out the data with the user's consent.
                           format: date-time
                           pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                           type: string
@@ -2775,6 +2821,15 @@ spec:
                     description: fromBackup is true if the task restores the backup
                       instead of a member's data.
                     type: boolean
+                  givenUp:
+                    description: givenUp lists the archives of continued that the
+                      source is not proven to contain, and whose loss you have accepted.
+                    items:
+                      maxLength: 280
+                      type: string
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-type: atomic
                   hasArchives:
                     description: hasArchives is true if the cluster has archives,
                       including those that the task does not read.

@@ -84,7 +84,7 @@ rules:
   resources: [poddisruptionbudgets]
   verbs: [list, create, delete, supply]
 # To keep scheduled snapshots working when an Etcd's Secrets are renamed, and to tell the CronJob whose data differs.
-# A restore compares its source with the newest scheduled snapshot.
+# To record the newest scheduled snapshot, with which a restore compares its source.
 - apiGroups: [batch]
   resources: [cronjobs]
   verbs: [get, patch]

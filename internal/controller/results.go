@@ -112,12 +112,15 @@ func (r *resultsReconciler) Reconcile(ctx context.Context, key model.Key) (recon
 	return result, nil
 }
 
-// passDifferences keeps the cluster's scheduled snapshots away from wrong data. A cluster without any comparison costs no request. Its CronJob can
-// name only members that are gone.
+// passDifferences keeps the cluster's scheduled snapshots away from wrong data. A cluster without any comparison costs no request, because its
+// CronJob can name only members that are gone. That is not true after a restore, which can keep the IDs.
 func (r *resultsReconciler) passDifferences(
 	ctx context.Context, key model.Key, members []v1alpha1.EtcdMember, comparisons map[string]*v1alpha1.Comparison,
 ) error {
-	if len(comparisons) == 0 {
+	isRestored := func(m v1alpha1.EtcdMember) bool {
+		return m.Status.LastRestoration != nil && m.Status.LastRestoration.Reason == v1alpha1.ReasonRestoredByTask
+	}
+	if len(comparisons) == 0 && !slices.ContainsFunc(members, isRestored) {
 		return nil
 	}
 	differences := snapshotreport.Differences{}

@@ -69,6 +69,7 @@ func (o Options) parts(mgr manager.Manager, shared core.Shared) []core.Part {
 			},
 			&resultsReconciler{querier: observer.Asker},
 			&scheduleReconciler{},
+			&reportKeeper{},
 			&defragScheduler{},
 		)
 	}

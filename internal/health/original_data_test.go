@@ -551,3 +551,23 @@ func TestNewPodsWaitForVoterThatIsDown(t *testing.T) {
 	wantAdvice(t, Judge(byPods(4, peers, endsWith(3, 1, unlisted), added), Options{Now: now}), "first bring back", "scale back", "replace sts/main main-3")
 	wantAdvice(t, Judge(byPods(4, peers, endsWith(3, 1, unlisted), added, endsWith(1, 1, lost)), Options{Now: now}), "replace sts/main main-3", "first bring back main-1")
 }
+
+// TestCompareBeforeStart has five members. Two run without quorum, one is stopped, and two others may have lost their volumes.
+func TestCompareBeforeStart(t *testing.T) {
+	const bootstrapped = `{"level":"fatal","msg":"discovery failed","error":"member a1 has already been bootstrapped"}`
+	waitsForImage := func(p *model.Pod) {
+		p.Ready, p.ContainersReady, p.Etcd = "False", "False", model.Container{Name: "etcd", State: "Waiting", Reason: "ImagePullBackOff"}
+	}
+	for _, areEmptied := range []bool{true, false} {
+		c := byPods(5, pod(0, noQuorum), pod(1, noQuorum), pod(2, waitsForImage), pod(3, waitsForImage), pod(4, waitsForImage))
+		if areEmptied {
+			recreated(2*time.Minute, 3, 4)(&c)
+			endsWith(3, 1, bootstrapped)(&c)
+			endsWith(4, 1, bootstrapped)(&c)
+		}
+		next := firstStep(Judge(c, Options{Now: now}))
+		if comparesFirst := strings.Contains(next, "do not start main-2 yet") && strings.Contains(next, "plan restore"); comparesFirst != areEmptied {
+			t.Errorf("two volumes are lost: %t. The next step is %q", areEmptied, next)
+		}
+	}
+}

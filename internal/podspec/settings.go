@@ -52,6 +52,27 @@ func (s Settings) InitialClusterState() string {
 	return ""
 }
 
+// Bootstrap returns the token and the ID with which a member without data starts a cluster. Both are empty unless the initial cluster state is
+// new, and the token can be read. The ID is also empty if a setting that the pod does not show may change the ID.
+func (s Settings) Bootstrap() (token, memberID string) {
+	const flagToken, defaultToken = "initial-cluster-token", "etcd-cluster"
+	if s.InitialClusterState() != "new" || !s.Flags.Known(flagToken) {
+		return "", ""
+	}
+	token = cmp.Or(s.Flags.Get(flagToken), defaultToken)
+	var listed []string
+	for entry := range strings.SplitSeq(s.Flags.Get("initial-cluster"), ",") {
+		if name, u, _ := strings.Cut(entry, "="); name == s.Flags.Get(flagName) {
+			listed = append(listed, u)
+		}
+	}
+	isTokenCertain := s.Flags.Get(flagToken) != "" || (s.Layout.Certain && !s.Layout.Annotated)
+	if isTokenCertain && len(listed) > 0 {
+		memberID = model.BootstrapMemberID(listed, token)
+	}
+	return token, memberID
+}
+
 // Read returns the settings of etcd in a pod. Flags in the StatefulSet's annotation override the others.
 func Read(p Pod) Settings {
 	if p.Set == nil {

@@ -28,3 +28,21 @@ func TestInitialClusterState(t *testing.T) {
 		}
 	}
 }
+
+// The IDs are from the examples of etcd's documentation.
+func TestBootstrap(t *testing.T) {
+	const flags = `etcd, --data-dir=/data/x, --name=infra1, "--initial-cluster=infra1=http://127.0.0.1:12380,infra2=http://127.0.0.1:22380"`
+	const withToken = flags + ", --initial-cluster-token=etcd-cluster-1"
+	for container, want := range map[string][2]string{
+		`{command: [` + withToken + `]}`:                                      {"etcd-cluster-1", "8211f1d0f64f3269"},
+		`{command: [` + withToken + `, --initial-cluster-state=existing]}`:    {},
+		`{command: [etcd, --data-dir=/data/x, --initial-cluster=a=http://a]}`: {"etcd-cluster", ""},
+		`{command: [/image/start.sh]}`:                                        {},
+
+		`{command: [` + flags + `], env: [{name: ETCD_INITIAL_CLUSTER_TOKEN, valueFrom: {secretKeyRef: {name: s, key: k}}}]}`: {},
+	} {
+		if token, id := Read(podOf(t, container)).Bootstrap(); [2]string{token, id} != want {
+			t.Errorf("%s: got %q and %q, want %q", container, token, id, want)
+		}
+	}
+}

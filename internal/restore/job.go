@@ -131,7 +131,7 @@ type Found struct {
 	Version string `json:"version,omitempty"`
 }
 
-// Checksums lets a task compare the contents of two databases. The fields are empty if the keys were not read.
+// Checksums lets a task compare the contents of two databases. Only Auth is set if the keys were not read.
 type Checksums struct {
 	// Checkpoints has checksums of the keys at round revisions. EndCheckpoints has those at the revisions that the job has asked about.
 	Checkpoints    string `json:"checkpoints,omitempty"`
@@ -197,6 +197,8 @@ type Job struct {
 	Responds bool `json:"responds,omitempty"`
 	// Token distinguishes the new cluster from all others.
 	Token string `json:"token"`
+	// BootstrapToken is the token from which the member IDs are derived. If it is empty, Token is used.
+	BootstrapToken string `json:"bootstrapToken,omitempty"`
 	// Former is the ID of the cluster that the data is from.
 	Former string `json:"former,omitempty"`
 	// Version is the minor version that etcd's programs must have. If Version is empty, any version is accepted.

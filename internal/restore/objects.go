@@ -85,6 +85,9 @@ type Member struct {
 	PeerURLs []string
 	// InitialState is etcd's initial cluster state, "new" or "existing". It is empty if the container's settings do not show the state.
 	InitialState string
+	// BootstrapToken and BootstrapID are the token and the member ID with which the member would bootstrap a cluster if it lost its data. Each is
+	// empty if it is unknown, or if the initial cluster state is not "new".
+	BootstrapToken, BootstrapID string
 	// PodName differs from Name if the members' names have a prefix. Declared has the directories in the container's settings.
 	PodName  string
 	Declared model.DeclaredLayout

@@ -149,3 +149,37 @@ func TestDeleteByDescent(t *testing.T) {
 		}
 	}
 }
+
+func TestGivenUp(t *testing.T) {
+	archived, later := time.Unix(1000, 0), time.Unix(2000, 0)
+	const onlyID = `{"clusterIDs":["c2"]}`
+	withRestore := func(text string, r model.ArchiveRestore) string {
+		r.Revision, r.Time = 3*history.Bump, later
+		record := safety.ContinuedBy{ClusterIDs: []string{r.ClusterID}, Restores: []model.ArchiveRestore{r}}
+		return safety.ContinuedOf(map[string]string{v1alpha1.AnnotationContinued: text}).With(record).With(record).String()
+	}
+	for name, c := range map[string]struct {
+		annotation, noSuccessor string
+		want                    time.Time
+		restores                int
+	}{
+		"given up":                     {withRestore("", model.ArchiveRestore{ClusterID: "c2", GaveUp: true}), v1alpha1.ArchiveLeftOut, later, 1},
+		"contained in a snapshot":      {withRestore("", model.ArchiveRestore{ClusterID: "c2"}), v1alpha1.ArchiveLeftOut, time.Time{}, 1},
+		"only the ID":                  {onlyID, v1alpha1.ArchiveLeftOut, archived, 1},
+		"only the ID, after a roll":    {onlyID, "", time.Time{}, 0},
+		"no record of the restore":     {"", v1alpha1.ArchiveLeftOut, time.Time{}, 0},
+		"only the ID, and continued":   {withRestore(onlyID, model.ArchiveRestore{ClusterID: "c3"}), v1alpha1.ArchiveLeftOut, archived, 2},
+		"only the ID, and then chosen": {withRestore(onlyID, model.ArchiveRestore{ClusterID: "c3", WasSource: true}), v1alpha1.ArchiveLeftOut, time.Time{}, 2},
+	} {
+		a := model.Archive{Revision: 50, Time: archived, NoSuccessor: c.noSuccessor}
+		a.Continued = safety.ContinuedOf(map[string]string{v1alpha1.AnnotationContinued: c.annotation}).Resolve(nil)
+		safety.DeriveRestore(&a)
+		restores := 0
+		if by := safety.DescribeArchive(a, nil).ContinuedBy; by != nil {
+			restores = len(by.Restores)
+		}
+		if !a.GivenUpAt().Equal(c.want) || restores != c.restores {
+			t.Errorf("%s: given up at %s with %d restores, want %s and %d", name, a.GivenUpAt(), restores, c.want, c.restores)
+		}
+	}
+}

@@ -56,4 +56,6 @@ const (
 	RuleHarmlessChecks = 25
 	// RuleNoHopelessWait lets a task wait only for what can happen without a person.
 	RuleNoHopelessWait = 26
+	// RuleReplaceProtection requires a task that removes a protection to replace it.
+	RuleReplaceProtection = 29
 )

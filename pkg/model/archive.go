@@ -82,6 +82,35 @@ type Continuation struct {
 	Volumes []string
 	// ClusterIDs lists the IDs that restores have given to the cluster.
 	ClusterIDs []string
+	// Restores describes those restores, the oldest first. It lacks the restores of which only the ID was recorded.
+	Restores []ArchiveRestore `json:",omitempty"`
+}
+
+// ArchiveRestore is a restore that has continued an archive, or has given the archive up. Archives store this type as JSON.
+type ArchiveRestore struct {
+	// ClusterID and Revision are the ID and the first revision of the restored cluster. Time is when the restore began.
+	ClusterID string    `json:"clusterID"`
+	Revision  int64     `json:"revision"`
+	Time      time.Time `json:"time"`
+	// GaveUp is true if the user has accepted that the source may lack writes of the archive. WasSource is true if the archive was restored.
+	GaveUp    bool `json:"gaveUp,omitempty"`
+	WasSource bool `json:"wasSource,omitempty"`
+}
+
+// GivenUpAt returns when a restore has given up the archive. It returns the zero time if no restore has done so, or if the archive has been
+// restored since.
+func (a Archive) GivenUpAt() (at time.Time) {
+	if a.Continued == nil {
+		return at
+	}
+	for _, r := range a.Continued.Restores {
+		if r.WasSource {
+			at = time.Time{}
+		} else if r.GaveUp && at.IsZero() {
+			at = r.Time
+		}
+	}
+	return at
 }
 
 // IsUnread reports whether only a task's status names the archive, because the caller could not read the archive's own object.

@@ -109,7 +109,9 @@ func (m *Member) isReplacedSince(c *Comparison) bool {
 	return m.ID.Known() && m.ID.Value != c.MemberID
 }
 
+// isRestoredSince reports whether the EtcdMember or the PVC shows a later restoration. A restored member can have the ID that it had before.
 func (m *Member) isRestoredSince(at time.Time) bool {
-	r := m.Restoration
-	return r != nil && r.Status != "Failed" && r.Start.After(at)
+	r, claim := m.Restoration, m.Claim.Value
+	hasRestoredClaim := claim.RestoredBy != "" && cmp.Or(claim.DataSince, claim.Created).After(at)
+	return hasRestoredClaim || (r != nil && r.Status != "Failed" && r.Start.After(at))
 }

@@ -38,6 +38,9 @@ func TestLastComparison(t *testing.T) {
 		"the member was restored": {func(m *Member) {
 			m.Restoration = &Restoration{Status: "Succeeded", Start: at.Add(time.Hour)}
 		}, ""},
+		"only the PVC shows a restore": {func(m *Member) {
+			m.Claim.Value = Claim{RestoredBy: "task", Created: at.Add(time.Hour)}
+		}, ""},
 		"a restoration has failed": {func(m *Member) {
 			m.Restoration = &Restoration{Status: "Failed", Start: at.Add(time.Hour)}
 		}, ComparisonDiffers},

@@ -10,6 +10,8 @@ type ScheduledSnapshot struct {
 	File     string
 	Started  time.Time
 	Revision int64
+	// Auth is a checksum of the users and the roles. It is empty if the Job has not reported one.
+	Auth string
 	// Unknown says why the snapshot is unknown, and is otherwise empty.
 	Unknown string
 }

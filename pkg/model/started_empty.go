@@ -2,10 +2,7 @@ package model
 
 import (
 	"cmp"
-	"crypto/sha1"
-	"encoding/binary"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 )
@@ -132,26 +129,6 @@ func (c *Cluster) hasStartedWithoutJoining(m *Member, late []*Member, quorum int
 		return o.Claim.Value.Created.Sub(m.Claim.Value.Created).Abs() >= maxParallelCreationGap
 	})
 	return len(together) >= quorum && c.WasMemberBeforeClaim(m)
-}
-
-// isBootstrapID reports whether etcd derives the cluster ID from exactly these member IDs. A member that is added later gets an ID that depends
-// on the time, so the cluster has then added none of these members. See RaftCluster.genID in etcd.
-func isBootstrapID(clusterID string, memberIDs []string) bool {
-	var ids []uint64
-	for _, text := range memberIDs {
-		id, err := strconv.ParseUint(text, 16, 64)
-		if err != nil {
-			return false
-		}
-		ids = append(ids, id)
-	}
-	slices.Sort(ids)
-	var all []byte
-	for _, id := range ids {
-		all = binary.BigEndian.AppendUint64(all, id)
-	}
-	sum := sha1.Sum(all)
-	return strconv.FormatUint(binary.BigEndian.Uint64(sum[:]), 16) == clusterID
 }
 
 // WasMemberBeforeClaim reports whether the cluster had the member before its PVC was created. That is not so after a scale-up.

@@ -80,3 +80,14 @@ func TestEmptyMajority(t *testing.T) {
 		})
 	}
 }
+
+func TestRestoredClusterID(t *testing.T) {
+	const derived = 0xef37ad9dc622a7c4
+	first, second := RestoredClusterID(derived, "first"), RestoredClusterID(derived, "second")
+	if first == derived || second == derived || first == second {
+		t.Errorf("two restores of %x have the IDs %x and %x", uint64(derived), first, second)
+	}
+	if id := fmt.Sprintf("%x", first); !isBootstrapID(id, bootstrapMemberIDs) || isBootstrapID(id, bootstrapMemberIDs[:2]) {
+		t.Errorf("the restored ID %s does not show which members have started the cluster", id)
+	}
+}

@@ -5,6 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/client/pkg/v3/types"
+	"go.etcd.io/etcd/server/v3/etcdserver/api/membership"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
@@ -23,9 +26,20 @@ func (r *run) judgeRestoreResult(out output) {
 	if isUnreachable {
 		r.fault(Untrue, "the restore has succeeded, but no pod is ready: %s", out.stdout)
 	}
-	if startsAsNew := r.Members > 1 && !r.Has("agents", "druid"); startsAsNew && !says("nothing was restored") && !says("initial-cluster-state=existing") {
-		r.fault(Untrue, "the template has the initial cluster state new, and the restore does not advise the state existing: %s", out.stdout)
+	startsAsNew := r.Members > 1 && !r.Has("agents", "druid")
+	if startsAsNew && !says("nothing was restored") && !says("initial-cluster-state=existing") && !r.hasBootstrapIDs() {
+		r.fault(Untrue, "empty members can form a cluster, and the restore does not advise the state existing: %s", out.stdout)
 	}
+}
+
+// hasBootstrapIDs reports whether every member has the ID that etcd would give to that member in a new cluster.
+func (r *run) hasBootstrapIDs() bool {
+	r.members[0].ActiveConnection().ResetConnectBackoff()
+	list, err := r.members[0].MemberList(r.ctx)
+	r.must(list, err)
+	return !slices.ContainsFunc(list.Members, func(m *pb.Member) bool {
+		return uint64(membership.NewMember(m.Name, types.MustNewURLs(m.PeerURLs), "etcd-cluster", nil).ID) != m.ID
+	})
 }
 
 var offeredRestore = regexp.MustCompile(`with 'kubectl etcdmember (restore [^']*)'`)

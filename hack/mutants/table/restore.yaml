@@ -563,8 +563,8 @@ mutants:
 - rule: 17
   description: a retained volume that an earlier release has read is pruned with its namespace
   file: internal/safety/data.go
-  old: 'ArchiveNotVerified && a.Task == "":'
-  new: 'ArchiveNotVerified && a.Task == "" && !h.Gone:'
+  old: 'ArchiveNotVerified && a.Task == "" {'
+  new: 'ArchiveNotVerified && a.Task == "" && !h.Gone {'
   tests:
   - {package: ./internal/cli, run: '^TestRetainedVolumesAreNeverPruned$'}
 - rule: 20
@@ -745,13 +745,13 @@ mutants:
 - rule: 21
   description: an archive is skipped although its successor has an earlier revision
   file: internal/safety/history/contains.go
-  old: 'case isAhead, '
-  new: 'case isAhead && false, '
+  old: 'return isNamed && !mayBeAhead(c, source)'
+  new: 'return isNamed'
   tests:
   - {package: ./internal/safety, run: '^TestArchivesToRead$'}
 - rule: 21
   description: an archive is skipped although its successor has another cluster ID
-  file: internal/safety/history/contains.go
+  file: internal/safety/history/proof_records.go
   old: ' && !wasErased && !AreSeparate(source, c)'
   new: ' && !wasErased'
   tests:
@@ -792,13 +792,6 @@ mutants:
   tests:
   - {package: ./internal/restore/decide, run: '^TestChoices$'}
 - rule: 21
-  description: a doubt about an archive fails a confirmed restore
-  file: internal/restore/choice/consent.go
-  old: '(v.HasUserConfirmed() && isSettled)'
-  new: '(false && isSettled)'
-  tests:
-  - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
-- rule: 21
   description: a task that is created with its confirmation needs no consent
   file: internal/restore/view.go
   old: '(v.Asked && v.Confirmed)'
@@ -835,7 +828,7 @@ mutants:
   - {package: ./internal/restore/decide, run: '^TestNoChoicesBeforeArchivesAreRead$'}
 - rule: 21
   description: a common ancestor counts as one history
-  file: internal/safety/history/contains.go
+  file: internal/safety/history/proof_contents.go
   old: 'return isEqual && revision == c.Revision'
   new: 'return isEqual && revision > 0'
   tests:
@@ -849,9 +842,9 @@ mutants:
   - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
   description: an archive with a longer log is not named
-  file: internal/safety/history/contains.go
-  old: "wanted.Index <= source.Index && slices.ContainsFunc(ours, func(e Entry) bool {\n\t\treturn slices.Contains(theirs, e) && (e.Index >= wanted.Index || (e.Term == wanted.Term && termReaches))"
-  new: "slices.ContainsFunc(ours, func(e Entry) bool {\n\t\treturn slices.Contains(theirs, e) && (termReaches || e.Term == wanted.Term)"
+  file: internal/safety/history/proof_contents.go
+  old: 'return wanted.Index > 0 && wanted.Index <= source.Index && slices.ContainsFunc(ours, isProof)'
+  new: 'return wanted.Index > 0 && slices.ContainsFunc(ours, func(e Entry) bool { return isProof(e) || (slices.Contains(theirs, e) && e.Term == wanted.Term) })'
   tests:
   - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
@@ -981,29 +974,29 @@ mutants:
   tests:
   - {package: ./internal/task/executor, run: '^TestContinuingVolumes$'}
 - rule: 21
-  description: a restore marks the archive of a separate cluster as continued
+  description: a restore does not mark the archives that the user has given up
   file: internal/task/executor/loop_continuation.go
   old: 'c.Record != nil && slices.Contains'
   new: 'false && slices.Contains'
   tests:
-  - {package: ./internal/task/executor, run: '^TestSeparateClusterIsNotContinued$'}
+  - {package: ./internal/task/executor, run: '^TestConsentIsAskedOnce$'}
 - rule: 21
   description: an erased volume descends from an archive
-  file: internal/safety/history/contains.go
+  file: internal/safety/history/proof_records.go
   old: ' && !wasErased &&'
   new: ' && (!wasErased || true) &&'
   tests:
   - {package: ./internal/safety, run: '^TestDescent$'}
 - rule: 21
   description: any volume of the same cluster ID descends from an archive
-  file: internal/safety/history/contains.go
+  file: internal/safety/history/proof_records.go
   old: 'slices.Contains(by.Volumes, source.Volume) && '
   new: ''
   tests:
   - {package: ./internal/safety, run: '^TestDescent$'}
 - rule: 21
   description: older data of a restored cluster descends from that cluster's archive
-  file: internal/safety/history/contains.go
+  file: internal/safety/history/proof_records.go
   old: 'AreDifferent(c.ClusterID, source.ClusterID)'
   new: 'true'
   tests:
@@ -1123,7 +1116,7 @@ mutants:
 - rule: 21
   description: the WAL of a lagging member is read only after the stop
   file: internal/restore/decide/step_survey.go
-  old: ' || hasLaterDamagedData(v, l))'
-  new: ')'
+  old: " || hasLaterDamagedData(v, l)\n\tmayHaveOwnWrites := !l.Serves && (mayHaveUnapplied || hasOtherSurvivor(v, m))"
+  new: "\n\tmayHaveOwnWrites := !l.Serves && mayHaveUnapplied"
   tests:
   - {package: ./internal/restore/decide, run: '^TestWALOfLaggingMemberIsReadBeforeTheStop$'}

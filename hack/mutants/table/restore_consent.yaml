@@ -2,35 +2,35 @@
 mutants:
 - rule: 21
   description: a proof does without the facts that could refute it
-  file: internal/safety/history/contains.go
-  old: 'case !isComplete(source) || !isComplete(c) || '
-  new: 'case '
+  file: internal/safety/history/proof_facts.go
+  old: 'return isComplete(a) && isComplete(b) && '
+  new: 'return '
   tests:
   - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
   description: a contradiction refutes no proof
   file: internal/safety/history/contains.go
-  old: 'lacksIDsFor(c, source), AreSeparate(source, c):'
-  new: 'lacksIDsFor(c, source):'
+  old: '!hasRefutingFacts(source, c), AreSeparate(source, c):'
+  new: '!hasRefutingFacts(source, c):'
   tests:
   - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
   description: uncommitted requests are dropped without a later leader
-  file: internal/safety/history/contains.go
-  old: '&& hasLaterTerm &&'
-  new: '&& (hasLaterTerm || true) &&'
+  file: internal/safety/history/proof_contents.go
+  old: '&& slices.ContainsFunc(source.Terms, isLater)'
+  new: '&& (slices.ContainsFunc(source.Terms, isLater) || true)'
   tests:
   - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
   description: equal keys hide other users
   file: internal/safety/history/contains.go
-  old: ' && hasSameAuth'
-  new: ' && (hasSameAuth || true)'
+  old: 'hasSameKeys(source, c) && hasUsersOf(source, c)'
+  new: 'hasSameKeys(source, c)'
   tests:
   - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
   description: equal keys hide unapplied writes
-  file: internal/safety/history/contains.go
+  file: internal/safety/history/proof_contents.go
   old: 'return lastRevision(c) == c.Revision && '
   new: 'return '
   tests:
@@ -38,29 +38,29 @@ mutants:
 - rule: 21
   description: a snapshot contains the backups by its revision
   file: internal/safety/history/contains.go
-  old: 'if source.Kind == Snapshot || c.Revision == 0'
-  new: "if source.Kind == Snapshot && c.IsBackup() {\n\t\treturn c.Revision <= source.Revision\n\t} else if c.Revision == 0"
+  old: "case source.Kind == Snapshot, !reaches:\n\t\treturn false"
+  new: "case source.Kind == Snapshot, !reaches:\n\t\treturn reaches && c.IsBackup()"
   tests:
   - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
   description: the backup contains a voter that began after its full snapshot
-  file: internal/safety/history/contains.go
-  old: 'beganBefore(c, source.SavedAt)'
-  new: 'beganBefore(c, source.LastWritten())'
+  file: internal/safety/history/proof_times.go
+  old: 'beganBefore(c, backup.SavedAt)'
+  new: 'beganBefore(c, backup.LastWritten())'
   tests:
   - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
   description: voters that never ran together have one history
   file: internal/safety/history/contains.go
-  old: ' && hasPeer && overlap'
-  new: ' && hasPeer && (overlap || true)'
+  old: ' && haveRunTogether(source, c)'
+  new: ''
   tests:
   - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
   description: times replace a comparison that is possible
   file: internal/safety/history/contains.go
-  old: 'return isBeyond && '
-  new: 'return (isBeyond || true) && '
+  old: ' && isBeyondComparison(source, c)'
+  new: ''
   tests:
   - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
@@ -73,7 +73,7 @@ mutants:
 - rule: 21
   description: the flag covers a copy that was not listed
   file: internal/restore/choice/consent.go
-  old: 'slices.Contains(v.Consent.GivenUp, o.Copy.ID)'
+  old: 'slices.Contains(consent.GivenUp, o.ID)'
   new: 'true'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModelAfterConfirmation$'}

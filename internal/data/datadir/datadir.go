@@ -61,6 +61,8 @@ type Survey struct {
 	Terms []Term
 	// Alarms lists the alarms of all members, as stored in the database.
 	Alarms []etcd.Alarm
+	// Auth is a checksum of the users, the roles and the switch for authentication, which change without a revision.
+	Auth string
 	// Revision is the current revision of the key space.
 	Revision int64
 	// CompactRevision is the revision at which the key space is compacted, or will be compacted directly after the next start. It is -1 if
@@ -86,7 +88,7 @@ func (s *Survey) add(d *backend.Facts) {
 	s.ConsistentIndex, s.ConsistentTerm = d.ConsistentIndex, d.ConsistentTerm
 	s.Revision, s.CompactRevision = d.Revision, d.CompactRevision
 	s.DBSize, s.DBSizeInUse = d.DBSize, d.DBSizeInUse
-	s.Members, s.Removed, s.Alarms = d.Members, d.Removed, d.Alarms
+	s.Members, s.Removed, s.Alarms, s.Auth = d.Members, d.Removed, d.Alarms, d.Auth()
 }
 
 // Sanity checks the data after a clean exit. The check covers the whole WAL, the first pages of the database, and whether both match. If

@@ -51,6 +51,7 @@ func TestSurvey(t *testing.T) {
 			{ID: 0xa3, Name: "m2", PeerURLs: []string{"https://m2:2380"}},
 		},
 	}
+	want.Auth = "70d33822bcd6830" // Stored tasks have this checksum for a database without users.
 	// The database's size and what of it is free, as bbolt counts them.
 	var inUse int64
 	db, err := bolt.Open(p.database(), 0o600, &bolt.Options{ReadOnly: true, PreLoadFreelist: true})

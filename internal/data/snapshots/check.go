@@ -19,6 +19,8 @@ type contents struct {
 	revision, keys int64
 	// alarms are the sorted names of the stored alarms.
 	alarms []string
+	// auth is a checksum of the users and the roles.
+	auth string
 }
 
 // check reads every page of a snapshot.
@@ -33,7 +35,7 @@ func check(ctx context.Context, file string) (contents, error) {
 	}
 	slices.Sort(alarms)
 	keys, err := datadir.CountKeys(ctx, file)
-	return contents{s.Revision, keys, slices.Compact(alarms)}, err
+	return contents{revision: s.Revision, keys: keys, alarms: slices.Compact(alarms), auth: s.Auth}, err
 }
 
 // Damaged reports whether an error is about the pages of a snapshot.

@@ -53,6 +53,8 @@ type Saved struct {
 	Revision int64    `json:"revision"`
 	Size     int64    `json:"size"`
 	Deleted  []string `json:"deleted,omitempty"`
+	// Auth is a checksum of the users and the roles, by which a restore compares the snapshot with data of the same revision.
+	Auth string `json:"auth,omitempty"`
 	// MoreDeleted counts the deleted snapshots whose names do not fit into a container's termination message.
 	MoreDeleted int `json:"moreDeleted,omitempty"`
 	// Warnings name members whose snapshots were damaged, and older snapshots that are kept beyond Keep.
@@ -175,7 +177,7 @@ func (j *Job) SaveFrom(ctx context.Context, client *etcd.Client, isDisputed bool
 		return nil, err
 	}
 	name := cmp.Or(j.Name, fileName(j.Cluster, time.Now(), has.revision))
-	done := &Saved{Endpoint: client.Endpoint(), Revision: has.revision, Size: size}
+	done := &Saved{Endpoint: client.Endpoint(), Revision: has.revision, Size: size, Auth: has.auth}
 	if isDisputed {
 		err = markDisputed(ctx, to, name)
 	} else if hasFile(before, name+disputedSuffix) { // The mark belongs to a deleted snapshot of the same name.

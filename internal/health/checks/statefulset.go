@@ -63,8 +63,8 @@ func (ck *Checker) checkStatefulSet() {
 }
 
 // checkInitialClusterState reports a template whose members would form an empty cluster if a quorum lost their volumes. A cluster that does
-// not serve yet may still need the state "new" for its first start. A restored cluster does not, and is at greater risk. etcd refuses to
-// bootstrap a member ID that the cluster already knows, but a restore changes the IDs.
+// not serve yet may still need the state "new" for its first start. A restored cluster does not. etcd refuses to bootstrap a member ID that
+// the cluster already knows, but a restore keeps the IDs only if the template shows the state and the token.
 func (ck *Checker) checkInitialClusterState(s model.StatefulSet) {
 	// etcd-druid chooses the state itself. A single member has no cluster to join, and with ephemeral data, only the state "new" lets the
 	// cluster start again after all pods were replaced.

@@ -54,10 +54,12 @@ func (qc *Count) reportQuorum() {
 			next = advice.Lead("the quorum needs "+phrase.JoinNames(crashing)+", and damaged data can cause any crash. Do not delete anything. "+
 				"Check the data, and restore only if the plan is not refused", qc.advisor.Restoration.PlanRestore())
 		}
-		switch {
+		switch compare := qc.advisor.Restoration.CompareBeforeStart(); {
 		case qc.Size() > 1 && qc.diagnoser.AreAllVolumesNew():
 			// No member has data left to restore from, so only a backup helps.
 			next = qc.advisor.Restoration.RestoreBackup()
+		case compare != nil:
+			next = compare
 		case qc.CanComeBack():
 			next = advice.Do("keep all volumes, and bring the members back with their own data (see the findings below)").That(advice.Refers)
 		case qc.Size() == 1 && qc.diagnoser.Diagnose(*qc.state.Members[0].Member).Weight() == diagnosis.WeightRootCause:
@@ -78,11 +80,15 @@ func (qc *Count) reportQuorum() {
 				qc.advisor.Restoration.PreferRebuild(advice.Do("find out whether these machines are off. Do not restart any other member until then")))
 			return
 		}
+		next := qc.advisor.Restoration.CompareBeforeStart()
+		if next == nil {
+			next = qc.askUnknown()
+		}
 		who := ""
 		if len(qc.unknownMembers) > 0 {
 			who = ": " + strings.Join(qc.unknownMembers, ", ")
 		}
-		qc.found.Add(finding.QuorumUnknown, finding.Critical, "", fmt.Sprintf("quorum may be lost: %d of at most %d voters healthy, %d needed, %d unknown%s", qc.state.Quorum.Healthy, qc.state.Quorum.Voters, qc.state.Quorum.Needed, qc.state.Quorum.Unknown, who), qc.advisor.Restoration.PreferRebuild(qc.askUnknown()))
+		qc.found.Add(finding.QuorumUnknown, finding.Critical, "", fmt.Sprintf("quorum may be lost: %d of at most %d voters healthy, %d needed, %d unknown%s", qc.state.Quorum.Healthy, qc.state.Quorum.Voters, qc.state.Quorum.Needed, qc.state.Quorum.Unknown, who), qc.advisor.Restoration.PreferRebuild(next))
 	}
 }
 

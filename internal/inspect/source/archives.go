@@ -214,6 +214,7 @@ func (s *archiveSet) addRecord(a *model.Archive, meta *objectMeta) bool {
 	a.Successor, a.NoSuccessor, a.RestoredClusterID, a.RestoredRevision = r.Successor, r.NoSuccessor, string(r.RestoredClusterID), r.RestoredRevision
 	a.Replaced, a.NewMemberID = r.NewMemberID != "", string(r.NewMemberID)
 	a.SuccessorGone = r.SuccessorUID != "" && s.uids[r.Successor] != string(r.SuccessorUID)
+	safety.DeriveRestore(a)
 	return true
 }
 

@@ -2,8 +2,6 @@ package snapshotjob
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -12,57 +10,55 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // jobCompletionDelay is how long after the end of its pod a Job may be recorded as complete.
 const jobCompletionDelay = time.Minute
 
-// ReadNewest describes the newest snapshot of a cluster's CronJob by the pod that has saved it, without opening the PVC or the bucket. pods lists
+// ReadNewest describes the newest snapshot of a cluster's CronJob by the report of its Job, without opening the PVC or the bucket. pods lists
 // the pods of the namespace. It returns nil if no such CronJob has saved a snapshot.
 func (c *Client) ReadNewest(ctx context.Context, cluster model.Key, pods []corev1.Pod) (*model.ScheduledSnapshot, error) {
-	newest, job := &model.ScheduledSnapshot{CronJob: CronJobName(cluster)}, batchv1.CronJob{}
-	jobs := c.api.Dynamic.Resource(batchv1.SchemeGroupVersion.WithResource("cronjobs")).Namespace(cluster.Namespace)
-	object, err := jobs.Get(ctx, newest.CronJob, metav1.GetOptions{})
-	if err == nil {
-		err = runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, &job)
-	}
+	newest := &model.ScheduledSnapshot{CronJob: CronJobName(cluster)}
+	job, err := c.readCronJob(ctx, cluster)
 	switch {
 	case apierrors.IsForbidden(err):
 		newest.Unknown = "the controller may not get the CronJob"
 		return newest, nil
 	case err != nil && !apierrors.IsNotFound(err):
-		return nil, fmt.Errorf("reading CronJob %s/%s: %w", cluster.Namespace, newest.CronJob, err)
-	case job.Annotations[v1alpha1.AnnotationSnapshotOf] == "":
+		return nil, err
+	case job == nil:
 		return nil, nil
 	}
 	newest.Location = locationOf(&job.Spec.JobTemplate.Spec.Template.Spec, cluster.Name)
-	var finished time.Time
+	last := recordedReport(job, cluster.Name)
 	for i := range pods {
-		var saved struct {
-			File     string `json:"file"`
-			Revision int64  `json:"revision"`
-		}
-		end := findSuccess(&pods[i])
-		if end == nil || end.FinishedAt.Time.Before(finished) || locationOf(&pods[i].Spec, cluster.Name) != newest.Location {
-			continue
-		}
-		if json.NewDecoder(strings.NewReader(end.Message)).Decode(&saved) == nil && saved.Revision > 0 {
-			newest.File, newest.Revision, newest.Started, finished = path.Base(saved.File), saved.Revision, end.StartedAt.Time, end.FinishedAt.Time
+		if r, ok := ReportOf(&pods[i]); ok && r.replaces(last, job, cluster.Name) {
+			last = r
 		}
 	}
-	switch last := job.Status.LastSuccessfulTime; {
-	case last != nil && last.After(finished.Add(jobCompletionDelay)):
-		return &model.ScheduledSnapshot{CronJob: newest.CronJob, Location: newest.Location, Unknown: "the pod of its last Job is gone"}, nil
-	case newest.File == "":
+	switch {
+	case hasSucceededSince(job, last.Finished):
+		newest.Unknown = "the pod of its last Job is gone"
+	case last.File == "":
 		return nil, nil
+	default:
+		newest.File, newest.Revision, newest.Auth, newest.Started = last.File, last.Revision, last.Auth, last.Started
 	}
 	return newest, nil
+}
+
+// hasSucceededSince reports whether a later Job has succeeded than the one whose pod ended at the given time.
+func hasSucceededSince(job *batchv1.CronJob, finished time.Time) bool {
+	succeeded, scheduled := job.Status.LastSuccessfulTime, job.Status.LastScheduleTime
+	if succeeded == nil {
+		return false
+	}
+	// A frequent schedule can start its next Job within jobCompletionDelay.
+	isNextJob := scheduled != nil && scheduled.After(finished) && succeeded.After(scheduled.Time) && len(job.Status.Active) == 0
+	return isNextJob || succeeded.After(finished.Add(jobCompletionDelay))
 }
 
 // ReadClaim returns the PVC to which a cluster's CronJob saves. It returns an empty string if no such PVC is known.
@@ -75,26 +71,9 @@ func (c *Client) ReadClaim(ctx context.Context, cluster model.Key) (string, erro
 	return to.Name, nil
 }
 
-// findSuccess returns how the container that saves a snapshot has ended. It returns nil for other pods, and unless the container has succeeded.
-func findSuccess(pod *corev1.Pod) *corev1.ContainerStateTerminated {
-	for _, status := range pod.Status.ContainerStatuses {
-		isSaver := status.Name == container && pod.Labels[v1alpha1.LabelComponent] == v1alpha1.ComponentSnapshot
-		if end := status.State.Terminated; isSaver && end != nil && end.ExitCode == 0 {
-			return end
-		}
-	}
-	return nil
-}
-
 // locationOf returns where a pod saves the snapshots of a cluster, as a value of --from. It returns an empty string for any other pod.
 func locationOf(pod *corev1.PodSpec, cluster string) string {
-	flags := map[string]string{}
-	if i := slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == container }); i >= 0 {
-		for _, arg := range pod.Containers[i].Args {
-			name, value, _ := strings.Cut(arg, "=")
-			flags[name] = value
-		}
-	}
+	flags := flagsOf(pod)
 	if flags["--cluster"] != cluster || flags["--to"] == "" {
 		return ""
 	}
@@ -104,4 +83,16 @@ func locationOf(pod *corev1.PodSpec, cluster string) string {
 		}
 	}
 	return flags["--bucket"]
+}
+
+// flagsOf returns the flags of the container that saves a snapshot, by name.
+func flagsOf(pod *corev1.PodSpec) map[string]string {
+	flags := map[string]string{}
+	if i := slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == container }); i >= 0 {
+		for _, arg := range pod.Containers[i].Args {
+			name, value, _ := strings.Cut(arg, "=")
+			flags[name] = value
+		}
+	}
+	return flags
 }

@@ -1,18 +1,46 @@
 package snapshotjob
 
 import (
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"testing"
 	"time"
 
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/test/kubetest"
 )
+
+func TestRecordedReport(t *testing.T) {
+	key, noon := model.Key{Kind: model.KindStatefulSet, Namespace: "ns", Name: "main"}, time.Date(2027, 1, 5, 12, 0, 0, 0, time.UTC)
+	report := Report{Cluster: "main", Location: "pvc/backups", File: "main.db", Revision: 7, Auth: "users", Started: noon, Finished: noon}
+	after := func(seconds time.Duration) *metav1.Time { return new(metav1.NewTime(noon.Add(seconds * time.Second))) }
+	for name, c := range map[string]struct {
+		claim  string
+		status batchv1.CronJobStatus
+		want   string
+	}{
+		"the last success":        {"backups", batchv1.CronJobStatus{LastScheduleTime: after(-5), LastSuccessfulTime: after(3)}, "7 users "},
+		"a later failure":         {"backups", batchv1.CronJobStatus{LastScheduleTime: after(55), LastSuccessfulTime: after(3)}, "7 users "},
+		"a later success":         {"backups", batchv1.CronJobStatus{LastSuccessfulTime: after(3600)}, "0  the pod of its last Job is gone"},
+		"a success within 1m":     {"backups", batchv1.CronJobStatus{LastScheduleTime: after(55), LastSuccessfulTime: after(59)}, "0  the pod of its last Job is gone"},
+		"a report on another PVC": {"other", batchv1.CronJobStatus{LastSuccessfulTime: after(3)}, "0  the pod of its last Job is gone"},
+	} {
+		job := (&Snapshots{Cluster: key, Claim: c.claim, Image: "agent"}).CronJob("@hourly")
+		text, _ := json.Marshal(report)
+		job.Status, job.Annotations[v1alpha1.AnnotationNewestSnapshot] = c.status, string(text)
+		s, err := New(kubetest.Answering(t, func(*http.Request) any { return job })).ReadNewest(t.Context(), key, nil)
+		if err != nil || fmt.Sprintf("%d %s %s", s.Revision, s.Auth, s.Unknown) != c.want {
+			t.Errorf("%s: got %+v and error %v, want %q", name, s, err, c.want)
+		}
+	}
+}
 
 func TestReadNewest(t *testing.T) {
 	key, noon := model.Key{Kind: model.KindStatefulSet, Namespace: "ns", Name: "main"}, time.Date(2027, 1, 5, 12, 0, 0, 0, time.UTC)

@@ -18,7 +18,7 @@ import (
 // MarkContinued records on an archive which cluster has continued its data, in addition to what earlier tasks have recorded. It does nothing if
 // the archive is gone, or is no longer retained for the namespace.
 func (c *Client) MarkContinued(ctx context.Context, namespace string, a model.Archive, by model.Continuation) error {
-	record := safety.ContinuedBy{Volumes: map[string]string{}, ClusterIDs: by.ClusterIDs}
+	record := safety.ContinuedBy{Volumes: map[string]string{}, ClusterIDs: by.ClusterIDs, Restores: by.Restores}
 	for _, name := range by.Volumes {
 		pv, err := c.api.FindVolume(ctx, name)
 		if err != nil {

@@ -10,9 +10,13 @@ import (
 )
 
 // differenceCondition returns condition DataCorrupt for a member whose last comparison has found a difference. It returns
-// nil if there is no difference, or if the member has another ID now.
-func differenceCondition(c *v1alpha1.Comparison, id v1alpha1.EtcdID) *metav1.Condition {
-	if c == nil || c.ComparedAt == nil || c.MemberID != id {
+// nil if there is no difference, or if the member has got other data since.
+func differenceCondition(s *v1alpha1.EtcdMemberStatus, id v1alpha1.EtcdID) *metav1.Condition {
+	c := s.LastComparison
+	if c == nil || c.ComparedAt == nil {
+		return nil
+	}
+	if c.MemberID != id || isRestoredSince(c.ComparedAt, s) {
 		return nil
 	}
 	condition := &metav1.Condition{Type: v1alpha1.ConditionDataCorrupt, Reason: v1alpha1.DataCorruptReasonHashesDiffer, LastTransitionTime: *c.ComparedAt}

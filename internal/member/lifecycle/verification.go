@@ -39,7 +39,7 @@ func LastVerification(s *v1alpha1.EtcdMemberStatus) *v1alpha1.Verification {
 func RecordedCondition(s *v1alpha1.EtcdMemberStatus, id v1alpha1.EtcdID) *metav1.Condition {
 	v := LastVerification(s)
 	if v == nil || v.Result != v1alpha1.VerificationDamaged || v.MemberID != id || isSuperseded(v, s) {
-		return differenceCondition(s.LastComparison, id)
+		return differenceCondition(s, id)
 	}
 	return &metav1.Condition{
 		Type: v1alpha1.ConditionDataCorrupt, Status: metav1.ConditionTrue, LastTransitionTime: v.VerifiedAt,
@@ -56,7 +56,12 @@ func IsRecordedReason(reason string) bool {
 
 // isSuperseded reports whether the data was restored after a verification, or has passed a later comparison.
 func isSuperseded(v *v1alpha1.Verification, s *v1alpha1.EtcdMemberStatus) bool {
-	r, c := s.LastRestoration, s.LastComparison
-	isRestored := r != nil && r.Status != v1alpha1.OutcomeFailed && v.VerifiedAt.Before(r.StartTime)
-	return isRestored || (c != nil && c.Result == v1alpha1.ComparisonEqual && v.VerifiedAt.Before(c.ComparedAt))
+	c := s.LastComparison
+	return isRestoredSince(&v.VerifiedAt, s) || (c != nil && c.Result == v1alpha1.ComparisonEqual && v.VerifiedAt.Before(c.ComparedAt))
+}
+
+// isRestoredSince reports whether the data was restored after a time. A restored member can have the ID that it had before.
+func isRestoredSince(at *metav1.Time, s *v1alpha1.EtcdMemberStatus) bool {
+	r := s.LastRestoration
+	return r != nil && r.Status != v1alpha1.OutcomeFailed && at.Before(r.StartTime)
 }

@@ -18,7 +18,7 @@ import (
 
 // Choice is the result of comparing a source with all copies.
 type Choice struct {
-	// Source is the copy that is restored. Its name is empty if the request has no source.
+	// Source is the copy that is restored. It is the zero value unless IsDecided is true.
 	Source history.Copy
 	// LeftOut is what the source lacks, or may lack.
 	LeftOut []loss.Omission
@@ -38,6 +38,9 @@ func Choose(v *restore.View) Choice {
 	}
 	return Compare(v)
 }
+
+// IsDecided reports whether the request has a source. An undecided Choice has compared nothing, so its empty lists prove nothing.
+func (c Choice) IsDecided() bool { return c.Source.Name != "" }
 
 // Compare is Choose for a source that exists. In a split cluster, that source may not be the user's choice.
 func Compare(v *restore.View) Choice {
@@ -82,7 +85,7 @@ func counts(v *restore.View, c history.Copy) bool {
 // matters only without --allow-data-loss.
 func (c Choice) Question() *v1alpha1.RestoreEnds {
 	source := c.Source
-	if source.Name == "" || source.Ends != nil || source.Kind == history.Backup || restore.IsTrue(c.view.Request.AllowDataLoss) {
+	if !c.IsDecided() || source.Ends != nil || source.Kind == history.Backup || restore.IsTrue(c.view.Request.AllowDataLoss) {
 		return nil
 	}
 	var left []history.Copy

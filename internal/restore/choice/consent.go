@@ -50,15 +50,22 @@ func (c Choice) mayGetAhead(o history.Copy) bool {
 
 // Unaccepted returns the omissions that the user has not accepted.
 func (c Choice) Unaccepted() []loss.Omission {
-	v := c.view
-	hasFlag := restore.IsTrue(v.Request.AllowDataLoss)
-	return slices.DeleteFunc(slices.Clone(c.NeedsFlag), func(o loss.Omission) bool {
-		if v.Consent != nil {
-			return hasFlag && (o.Copy.ID == "" || slices.Contains(v.Consent.GivenUp, o.Copy.ID))
-		}
-		// A task that an earlier release has stored as confirmed has no list. That release has compared the archives and the backups, and
-		// has compared the members' volumes before it began to build the data.
-		isSettled := !o.IsOfMembers() || (v.NewestAtRebuild > 0 && o.Copy.ID != "")
-		return hasFlag || (v.HasUserConfirmed() && isSettled)
-	})
+	return slices.DeleteFunc(slices.Clone(c.NeedsFlag), func(o loss.Omission) bool { return c.isGivenUp(o.Copy) })
+}
+
+// ListUncontained returns the copies that the source is not proven to contain.
+func (c Choice) ListUncontained() []history.Copy {
+	return slices.DeleteFunc(slices.Clone(c.copies), func(o history.Copy) bool { return !c.leavesOut(o) && !slices.Contains(c.Open, o) })
+}
+
+// Uncompared returns the members' volumes that were neither compared with the source nor given up.
+func (c Choice) Uncompared() []history.Copy {
+	return slices.DeleteFunc(slices.Clone(c.Open), c.isGivenUp)
+}
+
+// isGivenUp reports whether the user accepts the loss of a copy. A copy without an ID stands for a defect of the source.
+func (c Choice) isGivenUp(o history.Copy) bool {
+	consent := c.view.Consent
+	isListed := consent == nil || o.ID == "" || slices.Contains(consent.GivenUp, o.ID)
+	return restore.IsTrue(c.view.Request.AllowDataLoss) && isListed
 }

@@ -113,7 +113,7 @@ func (c Choice) isLastResort(o history.Copy) bool {
 	if o.Record == nil || !o.IsUnread() {
 		return false
 	}
-	return !restore.IsTrue(o.Record.VolumeSnapshot) || (c.Source.Name != "" && o.Revision <= c.Source.Revision)
+	return !restore.IsTrue(o.Record.VolumeSnapshot) || (c.IsDecided() && o.Revision <= c.Source.Revision)
 }
 
 // HasMemberData reports whether any member has writes that can be restored.
@@ -126,6 +126,9 @@ func hasWrites(d *v1alpha1.RestoreData) bool {
 // describe returns the row of a copy, whose restore would need the flag for some omissions.
 func (c Choice) describe(o history.Copy, omissions []loss.Omission) v1alpha1.RestoreChoice {
 	row := v1alpha1.RestoreChoice{Source: o.Name, State: o.State, Revision: o.Revision, CreatedAt: restore.OptionalTime(o.Created), WrittenAt: o.WrittenAt}
+	if o.Record != nil {
+		row.GivenUpAt = o.Record.GivenUpAt
+	}
 	command := commandFor(c.view, o.From)
 	if c.isSource(o) {
 		row.Requested, command = new(true), Command(c.view)

@@ -46,7 +46,7 @@ func (c Choice) listCandidates() []history.Copy {
 
 // isSource reports whether a copy is the task's own source, and was read.
 func (c Choice) isSource(o history.Copy) bool {
-	return c.Source.Name != "" && o.ID == c.Source.ID && datasource.IsRead(c.view)
+	return c.IsDecided() && o.ID == c.Source.ID && datasource.IsRead(c.view)
 }
 
 // isEmptyStart reports whether the members would only start with data whose cluster has begun after the last write to an archive.

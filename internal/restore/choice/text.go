@@ -38,6 +38,9 @@ func Facts(row v1alpha1.RestoreChoice) string {
 			facts = append(facts, fact)
 		}
 	}
+	if row.GivenUpAt != nil {
+		add(true, "given up by the restore of "+restore.FormatTime(row.GivenUpAt.Time))
+	}
 	add(row.State == v1alpha1.RestoreDataUnknown, "not read")
 	add(row.State == v1alpha1.RestoreDataCorrupt, "damaged but recoverable")
 	isLowerBound := row.State == v1alpha1.RestoreDataUnknown || row.State == v1alpha1.RestoreDataCorrupt
@@ -82,7 +85,7 @@ func enumerate(rows []v1alpha1.RestoreChoice) string {
 		return strings.Join(items, "; ")
 	}
 	for i := len(rows) - 1; i > 0 && !fits(); i-- {
-		brief := v1alpha1.RestoreChoice{State: rows[i].State, Revision: rows[i].Revision}
+		brief := v1alpha1.RestoreChoice{State: rows[i].State, Revision: rows[i].Revision, GivenUpAt: rows[i].GivenUpAt}
 		items[i] = fmt.Sprintf("(%d) %s (%s), with '%s'", i+1, rows[i].Source, cmp.Or(Facts(brief), "unknown revision"), rows[i].Command)
 	}
 	for !fits() {

@@ -5,6 +5,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -70,6 +71,18 @@ func Source(v *restore.View) history.Copy {
 		source.RestoreData = &replayed
 	}
 	return source
+}
+
+// SavedAt returns the time up to which a backup or a snapshot has the cluster's writes. The time of a snapshot comes from the name that the plugin
+// has given to the file. It returns the zero time for other sources, and if the time is unknown.
+func SavedAt(v *restore.View) time.Time {
+	if IsBackup(v) {
+		return DescribeBackup(v, v.Backup).LastWritten()
+	}
+	if IsExternal(v) && v.Snapshot != nil && v.Snapshot.TakenAt != nil && Sender(v).Maker.Made.LogEnd == 0 {
+		return v.Snapshot.TakenAt.Time
+	}
+	return time.Time{}
 }
 
 // HighestKnownRevision returns the highest revision that a client or a backup can have seen.
@@ -141,6 +154,7 @@ func DescribeBackup(v *restore.View, read *v1alpha1.RestoreBackup) history.Copy 
 func describeScheduled(v *restore.View) history.Copy {
 	s := v.Scheduled
 	d := &v1alpha1.RestoreData{State: v1alpha1.RestoreDataUnknown, Revision: s.Revision, WrittenAt: restore.OptionalTime(s.Started), Message: s.Unknown}
+	d.Auth = s.Auth
 	return history.Copy{
 		RestoreData: d, Kind: history.Scheduled, ID: "cronjob/" + s.CronJob, Name: "the newest snapshot of CronJob " + s.CronJob,
 		From: s.Location, SavedAt: s.Started,
@@ -165,7 +179,7 @@ func describeSnapshot(v *restore.View) history.Copy {
 	if a := RequestedArchive(v); a != nil {
 		c.ID = describeArchive(a).ID
 	} else if isScheduledSource(v, made) {
-		c.ID = describeScheduled(v).ID
+		c.ID, c.SavedAt = describeScheduled(v).ID, v.Scheduled.Started
 	}
 	return c
 }

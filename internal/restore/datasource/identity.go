@@ -35,7 +35,7 @@ func Identify(v *restore.View) (_ v1alpha1.RestoreIdentity, why string) {
 	case newest == nil || len(newest.KnownIDs) == 0 || max(len(newest.KnownIDs), len(theirs)) >= restore.MaxKnownIDs:
 		return v1alpha1.IdentityUnknown, fmt.Sprintf(unknown, "this cluster was restored, or all members were replaced, after the source was saved")
 	case history.MayHaveRestoreBetween(read.Revision, history.MaxRevision(newest)):
-		return v1alpha1.IdentityUnknown, fmt.Sprintf(unknown, "the source is this cluster's data from before a restore, because a restore changes the cluster ID and the member IDs")
+		return v1alpha1.IdentityUnknown, fmt.Sprintf(unknown, "the source is this cluster's data from before a restore, because a restore can change the member IDs")
 	case mayHaveStartedEmpty(newest, read):
 		return v1alpha1.IdentityUnknown, fmt.Sprintf(unknown, "the members have started empty since the source was saved")
 	}

@@ -49,10 +49,9 @@ func TestConsent(t *testing.T) {
 		"a snapshot with other users":               {changes{snapshot}, changes{stopsWith("other")}, refused},
 		"a first scheduled snapshot":                {changes{flag}, changes{schedule(300)}, refused},
 		"a schedule that was given up":              {changes{flag, schedule(250)}, changes{schedule(300)}, restored},
-		"an earlier release's backup":               {nil, changes{withoutList, schedule(300)}, restored},
-		"an earlier release's volume":               {nil, changes{withoutList, uncompared}, refused},
-		"an earlier release's build":                {nil, changes{withoutList, uncompared, func(w *world) { w.NewestAtRebuild = 200 }}, restored},
-		"an earlier release's flag":                 {changes{flag}, changes{withoutList, uncompared}, restored},
+		"a backup, without a stored list":           {nil, changes{withoutList, schedule(300)}, refused},
+		"a volume, without a stored list":           {nil, changes{withoutList, uncompared}, refused},
+		"the flag, without a stored list":           {changes{flag}, changes{withoutList, uncompared}, restored},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := oneSurvivor()

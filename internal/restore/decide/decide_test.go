@@ -174,9 +174,15 @@ func (w *world) take(s step.Step) {
 		w.MutualCheck = &v1alpha1.TaskDataCheck{}
 	case restore.RebuildSource:
 		w.FromBackup, w.NewestAtRebuild = datasource.IsBackup(&w.View), cmp.Or(w.NewestAtRebuild, datasource.HighestKnownRevision(&w.View))
+		made := restore.Made{Source: true, Rehearsed: w.IsRehearsal()}
+		if datasource.IsExternal(&w.View) {
+			made.From.Revision = 1
+		} else {
+			w.ConfirmedMember = datasource.MemberData(&w.View).Member
+		}
 		each(func(m *restore.Member) {
 			if m.Name == s.Member {
-				m.Maker = w.newSender(s, restore.Build, restore.Made{Source: true, Rehearsed: w.IsRehearsal()})
+				m.Maker = w.newSender(s, restore.Build, made)
 			}
 		})
 		w.Left = true

@@ -93,7 +93,7 @@ func TestChoices(t *testing.T) {
 	}
 }
 
-// An archive of another history is ahead. Only a restore that the user has yet to confirm needs consent.
+// An archive of another history is ahead.
 func TestWhenAnArchiveNeedsConsent(t *testing.T) {
 	lose := func(w *world) {
 		w.Data[2], w.Request.Source, w.Members[0].Maker.Made.From.Revision = bad("main-2", v1alpha1.RestoreDataLost), v1alpha1.RestoreFromFile, 20
@@ -108,7 +108,10 @@ func TestWhenAnArchiveNeedsConsent(t *testing.T) {
 	}{
 		"before the confirmation":     {func(*world) {}, true},
 		"created with a confirmation": {func(w *world) { w.Confirmed = true }, true},
-		"after the confirmation":      {func(w *world) { w.Asked, w.Confirmed = true, true }, false},
+		"after the confirmation":      {func(w *world) { w.Asked, w.Confirmed = true, true }, true},
+		"after a recorded proof": {func(w *world) {
+			w.Consent = &v1alpha1.RestoreConsent{Source: "pv/main-2", Proven: []string{"pv/pv"}}
+		}, false},
 		"a start with the own data":   {func(w *world) { w.Data[1] = ofOrigin(sound("main-1", 7, 100), "first") }, true},
 		"a snapshot over empty PVCs":  {lose, true},
 		"a new cluster":               {func(w *world) { lose(w); w.Request.NewCluster = new(true) }, false},

@@ -32,8 +32,14 @@ func decideRebuilding(v *restore.View) *decision.Decision {
 	if d := cmp.Or(stopPods(v), yieldToReader(v), requestReport(v)); d != nil {
 		return d
 	}
+	return cmp.Or(compareAndBuild(v), restorecheck.AtPointOfNoReturn.Check(v),
+		restore.Act(restore.RecordVolumes, "", "", "record the volumes with the new data. After this step, the members do not return to their old data"))
+}
+
+// compareAndBuild returns nil when the old volumes were read as far as necessary, and all members have their new data.
+func compareAndBuild(v *restore.View) *decision.Decision {
 	if datasource.IsExternal(v) {
-		return compareMeanwhile(v, buildAndRecord(v))
+		return compareMeanwhile(v, buildData(v))
 	}
 	// Running members may have changed their data since the first survey.
 	if d := surveyData(v, afterStop); d != nil {
@@ -42,14 +48,14 @@ func decideRebuilding(v *restore.View) *decision.Decision {
 	if d := restorecheck.AfterSecondSurvey.Check(v); d != nil {
 		return d
 	}
-	return cmp.Or(askAboutEnds(v), restorecheck.AfterComparing.Check(v), buildAndRecord(v))
+	return cmp.Or(askAboutEnds(v), restorecheck.AfterComparing.Check(v), buildData(v))
 }
 
-// compareMeanwhile reads the members' volumes while the workers copy an external source. It returns next, which is the decision of buildAndRecord, if
+// compareMeanwhile reads the members' volumes while the workers copy an external source. It returns next, which is the result of buildData, if
 // no such step is due.
 func compareMeanwhile(v *restore.View, next *decision.Decision) *decision.Decision {
 	// The workers that build the data start first, so that the readers do not use up their quota.
-	if lacksMaker(v) || (next.Kind != decision.KindWait && next.Step.Name != restore.RecordVolumes) {
+	if lacksMaker(v) || (next != nil && next.Kind != decision.KindWait) {
 		return next
 	}
 	hasBeenIdle := v.IdleAtSurvey != "" && v.IdleAtSurvey == v.IdleChecksum()
@@ -59,12 +65,6 @@ func compareMeanwhile(v *restore.View, next *decision.Decision) *decision.Decisi
 	}
 	// The volumes are given up or cannot have changed, so a second survey would only prolong the outage.
 	return cmp.Or(restorecheck.AfterComparing.Check(v), checkEmptyVolumes(v, next))
-}
-
-// buildAndRecord builds whatever data is still missing, and then passes the point of no return.
-func buildAndRecord(v *restore.View) *decision.Decision {
-	return cmp.Or(buildData(v),
-		restore.Act(restore.RecordVolumes, "", "", "record the volumes with the new data. After this step, the members do not return to their old data"))
 }
 
 // buildData builds the sender's new data, and copies the data to the other members' new volumes. It returns nil when all data is complete.

@@ -18,9 +18,9 @@ import (
 // emptyCheckTimeout is how long after the start of the check a restore still waits for the result. The cluster is down meanwhile.
 const emptyCheckTimeout = 10 * time.Second
 
-// checkEmptyVolumes returns the next step of the check, or else next, which is the decision of buildAndRecord.
+// checkEmptyVolumes returns the next step of the check, or else next, which is the result of buildData.
 func checkEmptyVolumes(v *restore.View, next *decision.Decision) *decision.Decision {
-	isMade := next.Step.Name == restore.RecordVolumes
+	isMade := next == nil
 	var candidates []string
 	isReading := false
 	for _, m := range v.Members {

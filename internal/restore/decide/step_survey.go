@@ -75,14 +75,25 @@ func askAboutEnds(v *restore.View) *decision.Decision {
 // mustReadVolumes reports whether a running member's response is not enough. Only the volumes show where the data is, which members were removed, and
 // whether the WAL contains writes that were published or that damaged data has, but that are not applied yet. If the user has chosen a side of a split,
 // the WAL of a serving member also shows whether that member has started empty. The WAL also shows which archives and backups have the
-// member's history.
+// member's history, and whether the members that a start would bring together have forked.
 func mustReadVolumes(v *restore.View, m *restore.Member) bool {
 	l := v.Live[m.Name]
 	mayBeLeftOut := l.Serves && v.Request.Member != "" && !v.Live[v.Request.Member].Serves
-	mayHaveUnapplied := !l.Serves && (v.Published > l.Revision || hasLaterDamagedData(v, l))
+	mayHaveUnapplied := v.Published > l.Revision || hasLaterDamagedData(v, l)
+	mayHaveOwnWrites := !l.Serves && (mayHaveUnapplied || hasOtherSurvivor(v, m))
 	hasOtherCopies := len(v.Archives) > 0 || v.HasArchives || v.Store || v.Scheduled != nil
 	hasRivals := v.Request.Source != v1alpha1.RestoreFromSurvivor || hasOtherCopies
-	return !m.Declared.Certain || mayHaveUnapplied || mayBeLeftOut || hasRivals
+	return !m.Declared.Certain || mayHaveOwnWrites || mayBeLeftOut || hasRivals
+}
+
+// hasOtherSurvivor reports whether another member has writes, according to its response or its worker.
+func hasOtherSurvivor(v *restore.View, m *restore.Member) bool {
+	return slices.ContainsFunc(v.All(), func(o restore.Member) bool {
+		found, _ := o.Reader.Found() // Without a report, only the response counts.
+		isIntact := (found.Sound || found.InUse) && found.Term > 1 && found.Revision+found.Unapplied > 1
+		live := v.Live[o.Name]
+		return o.Name != m.Name && (isIntact || (live.Answers && live.Revision > 1))
+	})
 }
 
 // hasLaterDamagedData reports whether a worker has found damaged data with writes that a running member has not applied.

@@ -36,6 +36,10 @@ func describe(v *restore.View, source, c history.Copy, left []history.Copy) Omis
 		o.What, o.Short = describeMember(source, c)
 	case o.Writes > 0:
 		o.What, o.Short = fmt.Sprintf("%s has revision %d, and is newer than %s", c.Name, c.Revision, than), "later writes in "+c.Name
+	case c.Kind == history.Scheduled && c.Revision == source.Revision && history.AreDifferent(c.Auth, source.Auth):
+		o.What = fmt.Sprintf("%s has other users or roles than %s", c.Name, source.Name)
+	case c.Kind == history.Scheduled && c.Revision == source.Revision && c.Auth == "":
+		o.What = fmt.Sprintf("%s has the same revision as %s, but its Job has not reported the users and roles, which may differ", c.Name, source.Name)
 	default:
 		o.What = fmt.Sprintf("%s has revision %d, and may have writes that %s lacks", c.Name, c.Revision, source.Name)
 	}

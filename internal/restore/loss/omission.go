@@ -44,7 +44,7 @@ func Find(v *restore.View, source history.Copy, copies []history.Copy) (all []Om
 			all = append(all, describe(v, source, c, left))
 		}
 	}
-	return append(all, findInPublishedRevision(v, source, left)...), open
+	return append(all, findInPublishedRevision(v, source, all)...), open
 }
 
 // findInSource returns what no restore of the source can bring back. A value can change on a disk while every page stays valid, so voters with
@@ -107,21 +107,21 @@ func compareVoters(data []v1alpha1.RestoreData, source *v1alpha1.RestoreData) (a
 
 // findInPublishedRevision returns an omission if a member or the backup sidecar has published a higher revision than the source has. Published
 // revisions outlive the volumes, and can be the only evidence of writes whose data is gone.
-func findInPublishedRevision(v *restore.View, source history.Copy, left []history.Copy) []Omission {
+func findInPublishedRevision(v *restore.View, source history.Copy, listed []Omission) []Omission {
 	highest := history.MaxRevision(source.RestoreData)
 	o := Omission{
 		Writes: countMissingWrites(source, v.Published), What: fmt.Sprintf("the cluster is known to have reached revision %d", v.Published),
 		Short: fmt.Sprintf("the writes up to revision %d", v.Published), Remedy: "restore a later snapshot with --from if there is one", IsPublished: true,
 	}
-	hasReachedIt := func(c history.Copy) bool {
-		return c.Kind != history.Volume && c.Revision >= v.Published && history.AreSeparate(source, c)
+	coversIt := func(o Omission) bool {
+		return o.Copy.ID != "" && currentRevision(v, o.Copy) >= v.Published && history.AreSeparate(source, o.Copy)
 	}
 	switch {
 	// Zero means that the source's revision is not known yet, for example before a worker has read the snapshot. A later decision compares again.
 	case highest == 0 || v.Published <= highest:
 		return nil
-	// The revision may belong to the other history, which is an omission already.
-	case history.IsSplit(v.Data), slices.ContainsFunc(left, hasReachedIt):
+	// The revision may belong to another history that is listed already.
+	case slices.ContainsFunc(listed, coversIt):
 		return nil
 	// The members have accepted writes since the task began to build the data. Those writes may still be on a volume, where a new survey would find
 	// them. A return expects such writes.
@@ -132,4 +132,13 @@ func findInPublishedRevision(v *restore.View, source history.Copy, left []histor
 		o.What += " by " + restore.FormatTime(v.PublishedAt)
 	}
 	return []Omission{o}
+}
+
+// currentRevision returns the highest revision that a copy can reach. A member that serves has kept writing since the survey.
+func currentRevision(v *restore.View, c history.Copy) int64 {
+	revision := history.MaxRevision(c.RestoreData)
+	if live := v.Live[c.Member]; c.Kind == history.Volume && live.Answers {
+		return max(revision, live.Revision)
+	}
+	return revision
 }

@@ -39,6 +39,7 @@ func addEntries(ctx context.Context, log *raftlog.Log, ends []int64, found *rest
 	for end, terms := last.GetIndex(), 0; end >= run.First && terms < restore.MaxTerms; {
 		begin := max(log.TermBegin(end), run.First)
 		if s.firstRequest(ctx, log.Each, begin, end) != nil {
+			s.firstRequest(ctx, log.Backward, begin, end)
 			terms++
 		}
 		end = begin - 1
@@ -98,10 +99,11 @@ type walk func(ctx context.Context, first, last uint64, visit func(*raftpb.Entry
 var errFound = errors.New("the request was found")
 
 // firstRequest collects and returns the first request that a walk meets. It returns nil if the range has no request. The initial members and a
-// leader's first entry are no requests, because those entries are equal in every history.
+// leader's first entry are no requests, because those entries are equal in every history. Neither is a change of the members, because
+// --force-new-cluster appends such changes in the term of another leader.
 func (s *sampler) firstRequest(ctx context.Context, over walk, first, last uint64) (request *raftpb.Entry) {
 	err := over(ctx, first, last, func(e *raftpb.Entry) error {
-		if e.GetTerm() <= 1 || len(e.GetData()) == 0 {
+		if e.GetTerm() <= 1 || e.GetType() != raftpb.EntryNormal || len(e.GetData()) == 0 {
 			return nil
 		}
 		request = e

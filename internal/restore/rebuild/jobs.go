@@ -248,7 +248,7 @@ func (p *Pod) target(database string) (Target, error) {
 		}
 	}
 	t := Target{Paths: pathsOf(p.New, p.Job.Layout), Token: p.Job.Token, Etcdutl: p.Programs.Etcdutl, Published: p.Job.Published,
-		Member: Member{p.Job.Member.Name, p.Job.Member.PeerURLs}}
+		BootstrapToken: p.Job.BootstrapToken, Member: Member{p.Job.Member.Name, p.Job.Member.PeerURLs}}
 	for _, m := range p.Job.Members {
 		t.Members = append(t.Members, Member{m.Name, m.PeerURLs})
 	}

@@ -1,6 +1,7 @@
 package rebuild
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -32,6 +33,8 @@ type Target struct {
 	Members []Member
 	// Token distinguishes the new cluster from all others, and must not have been used before.
 	Token string
+	// BootstrapToken is the token from which the member IDs are derived. If it is empty, Token is used.
+	BootstrapToken string
 	// Etcdutl is the program of the member's own minor version.
 	Etcdutl string
 	// Published is the highest revision that clients or backups can have seen. Zero means the snapshot's revision.
@@ -101,12 +104,18 @@ func (t *Target) stage(ctx context.Context, database string, flags ...string) (s
 	}
 	output := &rescue.Tail{}
 	command := exec.CommandContext(ctx, t.Etcdutl, append([]string{
-		"snapshot", "restore", outline, "--skip-hash-check", "--data-dir=" + staging, "--name=" + t.Name, "--initial-cluster-token=" + t.Token,
+		"snapshot", "restore", outline, "--skip-hash-check", "--data-dir=" + staging, "--name=" + t.Name,
+		"--initial-cluster-token=" + cmp.Or(t.BootstrapToken, t.Token),
 		"--initial-advertise-peer-urls=" + strings.Join(t.PeerURLs, ","), "--initial-cluster=" + initialCluster(t.Members),
 	}, flags...)...)
 	command.Stdout, command.Stderr = output, output
 	if err := command.Run(); err != nil {
 		return "", fmt.Errorf("restoring the snapshot with %s: %w: %s", t.Etcdutl, err, output.Last())
+	}
+	if t.BootstrapToken != "" {
+		if err := renewClusterID(filepath.Join(staging, "member", "wal"), t.Token); err != nil {
+			return "", fmt.Errorf("giving the restored data a new cluster ID: %w", err)
+		}
 	}
 	return staging, addNames(staging, t.Members)
 }

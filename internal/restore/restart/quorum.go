@@ -85,6 +85,18 @@ func mayHaveOtherHistory(d, source *v1alpha1.RestoreData) bool {
 	return isOlder && history.HasBegunAfter(source, source.DataSince.Add(-safety.CreatedTogether))
 }
 
+// ListUnreadLogs returns the running members whose WALs could contradict another member, and were not read. It returns nil if at most one
+// member has writes.
+func ListUnreadLogs(v *restore.View) (names []string) {
+	survivors := history.Select(v.Data, func(d *v1alpha1.RestoreData) bool { return history.IsUsable(d) && history.MaxRevision(d) != 1 })
+	for _, d := range survivors {
+		if len(survivors) > 1 && d.State == v1alpha1.RestoreDataInUse && d.Entries == "" {
+			names = append(names, d.Member)
+		}
+	}
+	return names
+}
+
 // DescribeQuorum tells the user which members FindQuorum has found.
 func DescribeQuorum(v *restore.View) string {
 	names, _ := FindQuorum(v)

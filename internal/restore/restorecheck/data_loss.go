@@ -48,6 +48,26 @@ func checkLossAccepted(v *restore.View) *decision.Decision {
 		o.What, advice.Prefixed(". To keep that data, ", o.Remedy), statement.WarnOfOtherSnapshots(v), unlisted)
 }
 
+// checkAllCompared requires that the source of the new data was read, and was compared with every copy that the user has not given up.
+func checkAllCompared(v *restore.View) *decision.Decision {
+	c := choice.Choose(v)
+	var why string
+	switch uncompared := c.Uncompared(); {
+	case !c.IsDecided():
+		why = "no source is chosen"
+	case !datasource.IsRead(v), c.Source.IsUnread(), history.MaxRevision(c.Source.RestoreData) == 0:
+		why = "the revision of " + c.Source.Name + " is unknown"
+	case !datasource.IsExternal(v) && c.Source.Member != v.ConfirmedMember:
+		why = "the new data was not built from " + c.Source.Name
+	case len(uncompared) > 0:
+		why = uncompared[0].Name + " was not read after the stop"
+	default:
+		return nil
+	}
+	return restore.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonNewerData,
+		"the task cannot tell which writes the restore would leave out, because %s. Run the command again", why)
+}
+
 // checkConfirmedRevision requires that the source can still reach the revision that the user has confirmed.
 func checkConfirmedRevision(v *restore.View) *decision.Decision {
 	if source := datasource.MemberData(v); history.MaxRevision(source) < v.ConfirmedRevision {

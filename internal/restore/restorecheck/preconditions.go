@@ -46,7 +46,7 @@ var (
 	// BeforeChoosing applies when the data of the members and of the archives is known.
 	BeforeChoosing = List{checkSideNamed, checkSize}
 	// BeforeRestart replaces the following lists if a quorum has usable data.
-	BeforeRestart = List{checkScaledToZero, checkLossAccepted}
+	BeforeRestart = List{checkRunningLogsRead, checkScaledToZero, checkLossAccepted}
 	// BeforeReadingBackup and AfterReadingBackup apply if the choice of the source depends on the backup.
 	BeforeReadingBackup = List{checkTargetOfOtherBackup}
 	AfterReadingBackup  = List{checkRequestedBackupIntact}
@@ -93,8 +93,10 @@ var (
 	}
 	// AfterComparing applies to every source, whenever the task has all facts that it can get after the stop.
 	AfterComparing = List{checkLossAccepted}
-	// WhileBuildingData is the last list before the point of no return.
+	// WhileBuildingData applies until all members have their new data.
 	WhileBuildingData = List{checkDirectoriesKnown, checkNewDataAgrees, checkDigestsAgree}
+	// AtPointOfNoReturn applies to every restore, however its source was chosen. The earlier checks of the loss only refuse sooner.
+	AtPointOfNoReturn = List{checkSourceExists, checkSideNamed, checkAllCompared, checkLossAccepted}
 )
 
 // WhilePlacing applies in phase Placing. The task cannot go back, so a failed check makes the task wait.

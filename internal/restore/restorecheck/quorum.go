@@ -12,6 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -106,6 +107,19 @@ func adviseComparingData(v *restore.View) string {
 	return ""
 }
 
+// checkRunningLogsRead keeps the task from advising a start beside a member whose WAL was not read. Members of a fork have the same IDs, and
+// would form one cluster with different data.
+func checkRunningLogsRead(v *restore.View) *decision.Decision {
+	unread := restart.ListUnreadLogs(v)
+	if len(unread) == 0 {
+		return nil
+	}
+	return restore.Refuse(safety.RuleCheckAdvice, v1alpha1.TaskReasonQuorumPossible,
+		"enough members have data for a quorum, but the WAL of %s could not be read while etcd is running. Do not start the other members yet, "+
+			"because their data may belong to another history. To compare the data, %s, and run the command again",
+		plural.Enumerate(unread), statement.AdviseManualStop(v))
+}
+
 // checkScaledToZero lets the task start a quorum with its old data only if the StatefulSet is scaled to zero and the cluster is not hibernated. In
 // every other case, the refusal tells the user how to start the members.
 func checkScaledToZero(v *restore.View) *decision.Decision {
@@ -119,7 +133,7 @@ func checkScaledToZero(v *restore.View) *decision.Decision {
 			"%s, but the cluster is scaled to %d. Scale the cluster back to %d instead of restoring", quorum, v.DesiredReplicas(), replicas)
 	case v.Set.Replicas > 0:
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumPossible,
-			"%s. Instead of restoring, fix what prevents their pods from starting (%s)%s", quorum, advice.Plugin("doctor").For(v.Cluster), adviseReplacingIntactData(v))
+			"%s. Instead of restoring, fix what prevents their pods from starting (see their findings in %s)%s", quorum, advice.Plugin("doctor").For(v.Cluster), adviseReplacingIntactData(v))
 	}
 	return nil
 }

@@ -338,6 +338,7 @@ func (c *Client) addSettings(ctx context.Context, set *statefulset.Manifest, to 
 	for i, pod := range pods {
 		members[i].Declared, members[i].PeerURLs = settings[pod].Layout, settings[pod].PeerURLs
 		members[i].InitialState = settings[pod].InitialClusterState()
+		members[i].BootstrapToken, members[i].BootstrapID = settings[pod].Bootstrap()
 		to.Scripted, to.ErasesData = to.Scripted || settings[pod].Scripted, to.ErasesData || settings[pod].ErasesData
 	}
 	return err

@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 )
 
@@ -31,10 +32,10 @@ func DescribeReadiness(v *restore.View) string {
 }
 
 // AdviseInitialState tells the user to keep members without data from starting a cluster. etcd rejects such a start only while a member with the same
-// IDs responds, and a restore has changed the IDs.
+// IDs responds, so the advice is needed unless the restored members have those IDs.
 func AdviseInitialState(v *restore.View) string {
 	// The agent and etcd-druid choose the state themselves. A single member has no cluster to join.
-	if v.CanMembersRejoin() || len(v.Members) == 1 {
+	if v.CanMembersRejoin() || len(v.Members) == 1 || newcluster.RefusesSecondBootstrap(v) {
 		return ""
 	}
 	hasState := func(state string) bool {

@@ -5,14 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -36,6 +33,7 @@ func Summarize(v *restore.View) (lines []v1alpha1.RestoreLine) {
 	if restart.IsSufficient(v) {
 		add("Source", "the members' own data. Nothing is restored, because "+restart.DescribeQuorum(v))
 		add(LabelLoss, summarizeLoss(v, s, c))
+		add(LabelLeftOut, listLeftOut(c)...)
 		add("Downtime", "until "+plural.Of(int(s.Voters), "member")+" have started")
 	} else {
 		add("Source", summarizeSource(v, c.List()))
@@ -43,13 +41,14 @@ func Summarize(v *restore.View) (lines []v1alpha1.RestoreLine) {
 			add("Note", describeOmissions(c)...)
 		} else {
 			add(LabelLoss, summarizeLoss(v, s, c))
+			add(LabelLeftOut, listLeftOut(c)...)
 		}
 		add("Downtime", describeDowntime(v, s))
 		if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.HasVolume() }) {
 			add("Kept", "the old volumes, as archives")
 		}
 		if !v.IsCopy() {
-			add("Revision", fmt.Sprintf("jumps above %d, so programs that watch keys need a restart", max(datasource.HighestKnownRevision(v), s.Revision)+restore.Bump))
+			add("Revision", fmt.Sprintf("jumps above %d, so all clients need a restart", max(datasource.HighestKnownRevision(v), s.Revision)+restore.Bump))
 		}
 		if identity, why := datasource.Identify(v); identity != v1alpha1.IdentitySame && !v.IsNewCluster() {
 			add(LabelWarning, why)
@@ -74,43 +73,6 @@ func summarizeSource(v *restore.View, rows []v1alpha1.RestoreChoice) string {
 		return rows[i].Source + ": " + choice.Facts(rows[i]) + describeSnapshotFile(v) + describeSupersededBackup(v)
 	}
 	return rows[i].Source + ": " + choice.Facts(rows[i]) + MentionBackup(v)
-}
-
-// summarizeLoss states the loss, and its evidence.
-func summarizeLoss(v *restore.View, s *v1alpha1.RestoreStatement, c choice.Choice) string {
-	evidence := strings.Join(describeOmissions(c), "; ")
-	switch {
-	case s.Loss == v1alpha1.LossNone:
-		return "none"
-	case s.Loss == v1alpha1.LossAtLeast:
-		return "at least " + plural.Of(s.LostWrites, "write") + advice.Prefixed(": ", evidence)
-	case evidence != "":
-		return "unknown: " + evidence
-	}
-	var gone []string
-	for i := range v.Data {
-		d := &v.Data[i]
-		isWholeSource := d.Recovery == v1alpha1.RecoveryWhole && !datasource.IsExternal(v) && d == datasource.MemberData(v)
-		if (!history.IsUsable(d) && !isWholeSource) || history.HasNoWrites(d) {
-			gone = append(gone, d.Member)
-		}
-	}
-	if uncompared := listUncompared(v); len(gone) == 0 && uncompared != nil {
-		return "unknown, because the data of " + plural.Enumerate(uncompared) + " could not be compared with the source"
-	}
-	if len(gone) == 0 || restore.IsTrue(v.Request.NewCluster) {
-		return "unknown, because later writes may be lost"
-	}
-	return "unknown, because " + plural.Enumerate(gone) + " may have had later writes"
-}
-
-// listUncompared returns the stopped voters whose data could not be compared with the source. A running member is compared after its stop.
-func listUncompared(v *restore.View) []string {
-	isRunning := func(d v1alpha1.RestoreData) bool { return d.State == v1alpha1.RestoreDataInUse }
-	if datasource.IsExternal(v) || slices.ContainsFunc(v.Data, isRunning) {
-		return nil
-	}
-	return loss.ListUncompared(v.Data, datasource.MemberData(v))
 }
 
 // describeDowntime says how long the cluster stays down after the confirmation.

@@ -41,9 +41,11 @@ func with(c Copy, change func(*Copy)) Copy {
 }
 
 func TestContains(t *testing.T) {
-	source := voter("a", "100:2:a 128:2:b 150:3:c 200:3:d", 9)
+	source := voter("a", "100:2:a 128:2:b 149:2:12 150:3:c 200:3:d", 9)
 	lagging, farBehind := voter("b", "64:2:e 128:2:b 140:2:f", 8), voter("b", "32:2:10 50:2:11", 2)
-	source.Terms[0].Last = 149
+	// The source was started with --force-new-cluster at entry 138, which appended two removals to term 2.
+	forced := with(voter("a", "100:2:a 128:2:b 138:2:16 142:3:c 200:3:d", 9), func(c *Copy) { c.Terms[0].Last = 140 })
+	scheduled := with(backup(Scheduled, 200, 12), func(c *Copy) { c.Auth = "users" })
 	deposed := with(voter("b", "128:2:b 149:2:12 160:2:13", 8), func(c *Copy) {
 		c.Terms[0].Last, c.LastCommitted, c.Revision, c.Unapplied = 149, 149, 149, 11
 	})
@@ -55,20 +57,21 @@ func TestContains(t *testing.T) {
 		change        func(*Copy)
 		want          bool
 	}{
-		"a destroyed volume":                 {source, Copy{RestoreData: &v1alpha1.RestoreData{State: v1alpha1.RestoreDataCorrupt}}, unchanged, true},
-		"an unread volume":                   {source, Copy{RestoreData: &v1alpha1.RestoreData{State: v1alpha1.RestoreDataUnknown}}, unchanged, false},
-		"a lagging log":                      {source, lagging, unchanged, true},
-		"a lagging log of another cluster":   {source, lagging, func(c *Copy) { c.ClusterID = "c2" }, false},
-		"a log without a common request":     {source, lagging, func(c *Copy) { c.Entries = "64:2:e 140:2:f" }, false},
-		"a log without its terms":            {source, lagging, func(c *Copy) { c.Terms = nil }, false},
-		"a database that is ahead":           {source, lagging, func(c *Copy) { c.Revision, c.Index, c.Recovery = 300, 300, v1alpha1.RecoveryPartial }, false},
-		"a longer log":                       {lagging, voter("a", "128:2:b 145:2:14", 8), func(c *Copy) { c.Revision = 140; c.Checkpoints = "" }, false},
-		"a deposed leader":                   {source, deposed, unchanged, true},
-		"a deposed leader, without a commit": {source, deposed, func(c *Copy) { c.LastCommitted = 0 }, false},
-		"a deposed leader, as an archive":    {source, deposed, func(c *Copy) { c.Kind = Archive }, false},
-		"a leader without a successor":       {voter("a", "128:2:b 149:2:12", 8), deposed, unchanged, false},
-		"commits that were overwritten":      {source, voter("b", "128:2:b 160:2:13", 8), unchanged, false},
-		"an inconsistent source":             {with(source, func(c *Copy) { c.Inconsistent = new(true) }), lagging, unchanged, false},
+		"a destroyed volume":                       {source, Copy{RestoreData: &v1alpha1.RestoreData{State: v1alpha1.RestoreDataCorrupt}}, unchanged, true},
+		"an unread volume":                         {source, Copy{RestoreData: &v1alpha1.RestoreData{State: v1alpha1.RestoreDataUnknown}}, unchanged, false},
+		"a lagging log":                            {source, lagging, unchanged, true},
+		"a lagging log of another cluster":         {source, lagging, func(c *Copy) { c.ClusterID = "c2" }, false},
+		"a log without a common request":           {source, lagging, func(c *Copy) { c.Entries = "64:2:e 140:2:f" }, false},
+		"a log without its terms":                  {source, lagging, func(c *Copy) { c.Terms = nil }, false},
+		"a database that is ahead":                 {source, lagging, func(c *Copy) { c.Revision, c.Index, c.Recovery = 300, 300, v1alpha1.RecoveryPartial }, false},
+		"a longer log":                             {lagging, voter("a", "128:2:b 145:2:14", 8), func(c *Copy) { c.Revision = 140; c.Checkpoints = "" }, false},
+		"a deposed leader":                         {source, deposed, unchanged, true},
+		"a deposed leader, without a commit":       {source, deposed, func(c *Copy) { c.LastCommitted = 0 }, false},
+		"a deposed leader, as an archive":          {source, deposed, func(c *Copy) { c.Kind = Archive }, false},
+		"a leader without a successor":             {voter("a", "128:2:b 149:2:12", 8), deposed, unchanged, false},
+		"commits that were overwritten":            {source, voter("b", "128:2:b 160:2:13", 8), unchanged, false},
+		"requests that a forced start has dropped": {forced, lagging, unchanged, false},
+		"an inconsistent source":                   {with(source, func(c *Copy) { c.Inconsistent = new(true) }), lagging, unchanged, false},
 
 		"equal keys":                       {equal, source, unchanged, true},
 		"equal keys, and other users":      {equal, source, func(c *Copy) { c.Auth = "other" }, false},
@@ -97,11 +100,48 @@ func TestContains(t *testing.T) {
 		"a backup beside a snapshot":                 {equal, backup(Backup, 150, 5), unchanged, false},
 		"an older scheduled snapshot":                {source, backup(Scheduled, 150, 5), unchanged, true},
 		"a scheduled snapshot of a successor":        {source, backup(Scheduled, 150, 12), unchanged, false},
+		"an equal scheduled snapshot":                {source, scheduled, unchanged, true},
+		"an equal revision with other users":         {source, scheduled, func(c *Copy) { c.Auth = "other" }, false},
+		"an equal revision without a checksum":       {source, scheduled, func(c *Copy) { c.Auth = "" }, false},
+		"an equal backup":                            {source, backup(Backup, 200, 12), unchanged, true},
 		"a voter behind the backup":                  {readBackup, lagging, unchanged, true},
 		"a voter with other keys":                    {readBackup, lagging, func(c *Copy) { c.Checkpoints = "128:ff 140:8c" }, false},
 		"a voter since the full snapshot":            {with(readBackup, func(c *Copy) { c.WrittenAt = day(9) }), lagging, func(c *Copy) { c.DataSince = day(6) }, false},
 	} {
 		if got := Contains(c.source, with(c.other, c.change)); got != c.want {
+			t.Errorf("%s: got %t, want %t", name, got, c.want)
+		}
+	}
+}
+
+// A restore on day 3 has left out an archive of revision 300, and has begun at Bump+300.
+func TestSavedAfterRestore(t *testing.T) {
+	archive := func(revision int64, givenUp *metav1.Time) Copy {
+		c := with(voter("b", "100:2:a 300:2:b", 2), func(c *Copy) { c.Revision = revision })
+		restores := []v1alpha1.EarlierRestore{{Revision: Bump + 300, StartedAt: *day(3)}}
+		c.Kind, c.Record = Archive, &v1alpha1.RestoreArchive{GivenUpAt: givenUp, ContinuedBy: &v1alpha1.RestoreDescendants{Restores: restores}}
+		return c
+	}
+	file := func(revision int64) Copy {
+		return Copy{RestoreData: &v1alpha1.RestoreData{State: v1alpha1.RestoreDataSound, Revision: revision}, Kind: Snapshot}
+	}
+	givenUp, continued := archive(300, day(3)), archive(300, nil)
+	for name, c := range map[string]struct {
+		source, archive Copy
+		want            bool
+	}{
+		"a later backup":                       {backup(Backup, Bump+400, 4), givenUp, true},
+		"a later backup of continued data":     {backup(Backup, Bump+400, 4), continued, true},
+		"a backup from before the restore":     {backup(Backup, Bump+400, 2), givenUp, false},
+		"a later backup of an empty start":     {backup(Backup, 400, 4), givenUp, false},
+		"a backup after an unrecorded restore": {backup(Backup, 2*Bump+400, 4), givenUp, false},
+		"a backup without a time":              {with(backup(Backup, Bump+400, 4), func(c *Copy) { c.SavedAt = time.Time{} }), givenUp, false},
+		"a later file":                         {file(Bump + 400), givenUp, true},
+		"a file beside continued data":         {file(Bump + 400), continued, false},
+		"an earlier file":                      {file(200), givenUp, false},
+		"a file of the archive's own cluster":  {file(Bump + 400), archive(Bump+500, day(3)), false},
+	} {
+		if got := Contains(c.source, c.archive); got != c.want {
 			t.Errorf("%s: got %t, want %t", name, got, c.want)
 		}
 	}

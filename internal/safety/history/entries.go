@@ -14,7 +14,7 @@ import (
 // because the member can vote twice in one term. That term then has two leaders, and only the contents of the entries show the fork.
 //
 // Each request has a unique ID, so one common request shows that two logs have a term from the same leader. A pod does not know where the other
-// logs end. It therefore reports the first request of each recent term, and the requests at round indexes for a term whose beginning is gone.
+// logs end. It therefore reports the first and the last request of each recent term, and the requests at round indexes for a term whose beginning is gone.
 
 // Entry identifies a request in a log.
 type Entry struct {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -49,6 +50,8 @@ type Archive struct {
 	Successor   string `json:"successor,omitempty"`
 	NoSuccessor string `json:"noSuccessor,omitempty"`
 	SharedWith  string `json:"sharedWith,omitempty"`
+	// GivenUpAt is when a restore has left out the archive with the user's consent.
+	GivenUpAt *time.Time `json:"givenUpAt,omitempty"`
 }
 
 // NewArchiveList returns the document for a list of archives.
@@ -59,7 +62,7 @@ func NewArchiveList(all []model.Archive) ArchiveList {
 			Name: a.Name, Type: archiveType(a), State: string(a.State), Message: a.Message, Namespace: a.Cluster.Namespace,
 			ClusterRef: ClusterRef{Kind: string(a.Cluster.Kind), Name: a.Cluster.Name}, Member: a.Member, Claim: a.Claim,
 			ClusterID: a.ClusterID, MemberID: a.MemberID, Revision: a.Revision, KeptAt: document.Timestamp(a.Time), KeptBy: a.Task, NeededBy: a.NeededBy, SizeBytes: a.Size,
-			Successor: a.Successor, NoSuccessor: a.NoSuccessor, SharedWith: a.SharedWith,
+			Successor: a.Successor, NoSuccessor: a.NoSuccessor, SharedWith: a.SharedWith, GivenUpAt: document.Timestamp(a.GivenUpAt()),
 		})
 	}
 	return l
@@ -78,6 +81,10 @@ func WriteArchives(w io.Writer, all []model.Archive, now time.Time, wide bool, o
 	if wide {
 		table.Header = append(table.Header, "TYPE", "CLAIM", "TASK", "KEPT BECAUSE")
 	}
+	anyIsGivenUp := slices.ContainsFunc(all, func(a model.Archive) bool { return !a.GivenUpAt().IsZero() })
+	if anyIsGivenUp {
+		table.Header = append(table.Header, "GIVEN-UP")
+	}
 	if o.Namespaces {
 		table.Header = append([]string{"NAMESPACE"}, table.Header...)
 	}
@@ -86,6 +93,9 @@ func WriteArchives(w io.Writer, all []model.Archive, now time.Time, wide bool, o
 		row := []string{a.Name, a.Cluster.Argument(), a.Member, revisionOf(a), sizeOf(a), string(a.State), ageOf(a, now)}
 		if wide {
 			row = append(row, archiveType(a), a.Claim, a.Task, a.KeptBecause)
+		}
+		if anyIsGivenUp {
+			row = append(row, strconv.FormatBool(!a.GivenUpAt().IsZero()))
 		}
 		if o.Namespaces {
 			row = append([]string{a.Cluster.Namespace}, row...)
@@ -125,6 +135,9 @@ func WriteArchive(w io.Writer, a model.Archive, now time.Time) error {
 		line("Successor", "none is needed, because a restore has found the volume empty")
 	default:
 		line("Successor", "none ("+a.NoSuccessor+"), so this may be the only copy of some writes")
+	}
+	if at := a.GivenUpAt(); !at.IsZero() {
+		line("Given up", "by the restore of "+at.UTC().Format(time.RFC3339))
 	}
 	if a.SharedWith != "" {
 		line("Shared with", "volume "+a.SharedWith)

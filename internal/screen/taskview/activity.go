@@ -210,6 +210,8 @@ func describeCluster(t *v1alpha1.EtcdMemberTask) string {
 		return ""
 	case t.Status.GaveUpAt != nil, t.Spec.Desired == v1alpha1.DesiredAborted && !hasStep(t, restore.StopMembers):
 		return cleaningUp
+	case t.Status.Reason == v1alpha1.TaskReasonStarting && hasStep(t, step.ProbeWrites): // Only a ready pod or etcd-druid is missing.
+		return t.Status.Message
 	case isLastForCluster:
 		return last.Text
 	case last.Text != "" && !hasMemberRows(t):

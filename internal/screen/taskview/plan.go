@@ -44,7 +44,9 @@ func Plan(plan document.TaskPlan, o Options) string {
 
 // labelled adds one line of a summary. The style is for the label.
 func (p *page) labelled(label string, style screen.Style, text string) {
-	const indent = 14
 	first := "  " + p.paint(style, label+":")
-	p.line(first+spaces(max(indent-screen.Columns(first), 1)), spaces(indent), text)
+	p.line(first+spaces(max(labelWidth-screen.Columns(first), 1)), spaces(labelWidth), text)
 }
+
+// labelWidth is the column at which the text of a labelled line begins.
+const labelWidth = 14

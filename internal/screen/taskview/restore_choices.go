@@ -17,8 +17,12 @@ func RestoreConfirmation(t *v1alpha1.EtcdMemberTask, o Options) string {
 	p, r := &page{Options: o}, t.Status.Restore
 	p.line("", "  ", task.Key(t).Argument()+" in namespace "+t.Namespace+": restore the cluster")
 	styles := map[string]screen.Style{statement.LabelLoss: styleOfLoss(r.Statement), statement.LabelWarning: screen.Yellow}
-	for _, l := range r.Summary {
-		p.labelled(l.Label, styles[l.Label], l.Text)
+	for i, l := range r.Summary {
+		if l.Label == statement.LabelLeftOut && i > 0 && r.Summary[i-1].Label == l.Label { // The items of the list share one label.
+			p.line(spaces(labelWidth), spaces(labelWidth), l.Text)
+		} else {
+			p.labelled(l.Label, styles[l.Label], l.Text)
+		}
 	}
 	if others := choice.Others(r.Choices); len(others) > 0 {
 		p.line("", "  ", "Other writes may be in these copies. To restore one of them, do not confirm:")

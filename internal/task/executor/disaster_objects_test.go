@@ -72,6 +72,8 @@ type disasterAPI struct {
 	// scheduled is what the pod of the last snapshot Job has reported. afterConfirmation happens when the user has confirmed. Both may be nil.
 	scheduled         *model.ScheduledSnapshot
 	afterConfirmation func()
+	// hidesRunningWALs is true if no pod can read the WAL of a running member.
+	hidesRunningWALs bool
 }
 
 // useOneClaim puts the WAL into the data directory.

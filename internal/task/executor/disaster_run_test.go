@@ -17,6 +17,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/decide"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -55,6 +56,8 @@ type truth interface {
 	made(from string, job restore.Job) (restore.Made, int64)
 	// gives is the revision that a member's data gives.
 	gives(ordinal int) int64
+	// revisionOf turns a result of gives into the revision that etcd reports.
+	revisionOf(given int64) int64
 	judgeStart(before restore.View) []string
 }
 
@@ -95,6 +98,22 @@ func (o outcome) listedSources(requested string) (all []string) {
 }
 
 func (d *disaster) gives(ordinal int) int64 { return d.all()[ordinal].gives() }
+
+func (d *disaster) revisionOf(given int64) int64 { return d.base() + given }
+
+// listUnconsented names the copies that the source does not contain, and that the user has not given up. It does not use package choice.
+func listUnconsented(v *restore.View) (names []string) {
+	var accepted []string
+	if v.Consent != nil {
+		accepted = slices.Concat(v.Consent.GivenUp, v.Consent.Proven)
+	}
+	for _, c := range history.ListUncontained(datasource.Source(v), datasource.Copies(v)) {
+		if !slices.Contains(accepted, c.ID) {
+			names = append(names, c.Name)
+		}
+	}
+	return names
+}
 
 func finishedReader(found restore.Found) restore.Worker {
 	text, _ := json.Marshal(found)
@@ -203,6 +222,9 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 				found := d.report(ordinalOf(m.Name), questionOf(restore.DataOf(status.Data, m.Name)))
 				if e.view.Live[m.Name].Answers && !e.view.HasStoppedMembers() {
 					found = whileRunning(found)
+					if a.hidesRunningWALs {
+						found = restore.Found{InUse: true}
+					}
 				}
 				m.Reader = finishedReader(found)
 			})
@@ -237,7 +259,10 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 		case step.Name == restore.StartMembers:
 			out.started, out.startFaults = true, d.judgeStart(e.view)
 			return out
-		case step.Name == restore.StopMembers && datasource.IsExternal(&e.view) && choice.Choose(&e.view).Open == nil, step.Name == restore.RecordVolumes:
+		case step.Name == restore.RecordVolumes:
+			if left := listUnconsented(&e.view); left != nil {
+				a.t.Fatalf("%+v from %s: the restore passes its point of no return without consent for %q", d, from, left)
+			}
 			return out
 		case step.Name == restore.CheckEmptyVolumes, step.Name == restore.PrepareSurvey:
 			t.Status.Steps = append(t.Status.Steps, v1alpha1.TaskStep{Name: string(step.Name), RecordedAt: v1alpha1.MicroTime{Time: time.Unix(1, 0)}})
@@ -261,11 +286,14 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 				a.t.Fatalf("%+v from %s: got %d jobs and error %v for %v", d, from, len(jobs), err, out.voters)
 			}
 			job := jobs[slices.Index(out.voters, step.Member)]
+			maker := restore.Worker{Exists: true, Running: true, IsSender: true, Work: restore.Build, Address: "sender"}
 			if !datasource.IsExternal(&e.view) {
 				out.revision, out.statements = d.gives(ordinalOf(job.FromMember)), append(out.statements, *statement.Build(&e.view))
-				return out
+				status.Source, maker.OldVolumesOf = job.FromMember, job.FromMember
+				maker.Made = restore.Made{Source: true, From: restore.Original{Revision: d.revisionOf(out.revision)}}
+				each(step.Member, func(m *restore.Member) { m.Maker = maker })
+				continue
 			}
-			maker := restore.Worker{Exists: true, Running: true, IsSender: true, Work: restore.Build, Address: "sender"}
 			status.FromBackup = onlyTrue(datasource.IsBackup(&e.view))
 			if datasource.IsBackup(&e.view) {
 				from = fromBackup

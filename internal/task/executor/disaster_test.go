@@ -233,7 +233,7 @@ func addKeys(f *restore.Found, compacted, last int64, ends []int64, keysAt func(
 
 // whileRunning returns what a pod finds of data that etcd has locked.
 func whileRunning(f restore.Found) restore.Found {
-	f.Sound, f.InUse, f.Hashes, f.Checksums = false, true, nil, restore.Checksums{}
+	f.Sound, f.InUse, f.Hashes, f.Checksums = false, true, nil, restore.Checksums{Auth: f.Auth}
 	return f
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -27,7 +28,11 @@ func (p *pass) markContinued(ctx context.Context) error {
 		for i := 0; isIntact && r.Made != nil && i < len(r.Continued); i++ {
 			_, name, _ := strings.Cut(r.Continued[i], "/")
 			a := model.Archive{Name: name, Snapshot: r.Continued[i] == datasource.ArchiveID(name, true)}
-			if err := mark(a, model.Continuation{ClusterIDs: []string{string(r.Made.ClusterID)}}); err != nil {
+			by := model.ArchiveRestore{
+				ClusterID: string(r.Made.ClusterID), Revision: r.Made.Revision, Time: p.t.Status.StartedAt.UTC(),
+				GaveUp: slices.Contains(r.GivenUp, r.Continued[i]), WasSource: isSourceArchive(p.t, name),
+			}
+			if err := mark(a, model.Continuation{ClusterIDs: []string{by.ClusterID}, Restores: []model.ArchiveRestore{by}}); err != nil {
 				return err
 			}
 		}
@@ -42,6 +47,12 @@ func (p *pass) markContinued(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// isSourceArchive reports whether a restore has used an archive that the user has named, or a companion of that archive.
+func isSourceArchive(t *v1alpha1.EtcdMemberTask, name string) bool {
+	source := restore.ArchiveNamed(t.Status.Restore.Archives, t.Spec.Config.Restore.ArchiveName)
+	return source != nil && slices.Contains(restore.VolumesOf(source), name)
 }
 
 // listContinuingVolumes returns the volumes that have all writes of an archive. A member that serves now has applied every earlier write. It returns
@@ -66,23 +77,25 @@ func (p *pass) listContinuingVolumes(a v1alpha1.TaskArchive) (volumes []string) 
 	return volumes
 }
 
-// recordContinued records which archives the restored cluster continues. These are the old volumes, and the archives that the task has compared
-// with the source or has skipped by proof. The user has accepted the loss of whatever the source lacks. Data of a separate cluster is left out,
-// because no descent leads from that data to the source. An error only means that a later restore may need consent again.
+// recordContinued records which archives need no consent from the restored cluster. These are the old volumes, and the archives that the task
+// has compared with the source or has skipped by proof. The source contains each of them, or the user has given it up. An error only means that
+// a later restore may need consent again.
 func (e *restoreEngine) recordContinued(ctx context.Context) {
 	v, status := &e.view, e.restoreStatus()
-	if status.Continued = nil; v.IsNewCluster() {
+	if status.Continued, status.GivenUp = nil, nil; v.IsNewCluster() {
 		return
 	}
-	source := datasource.Source(v)
-	separate := slices.DeleteFunc(history.ListUncontained(source, datasource.Copies(v)), func(c history.Copy) bool { return !history.AreSeparate(source, c) })
+	givenUp := choice.Choose(v).ListUncontained()
+	add := func(id string, isIn func(history.Copy) bool) {
+		if len(status.Continued) == maxArchiveNames {
+			return
+		}
+		if status.Continued = append(status.Continued, id); slices.ContainsFunc(givenUp, isIn) {
+			status.GivenUp = append(status.GivenUp, id)
+		}
+	}
 	for _, a := range e.t.Status.Archives {
-		isOtherSide := func(c history.Copy) bool {
-			return c.Kind == history.Volume && c.Member == a.Member && history.IsSplit(v.Data)
-		}
-		if !slices.ContainsFunc(separate, isOtherSide) {
-			status.Continued = append(status.Continued, datasource.ArchiveID(a.Location, false))
-		}
+		add(datasource.ArchiveID(a.Location, false), func(c history.Copy) bool { return c.Kind == history.Volume && c.Member == a.Member })
 	}
 	all, _ := e.restorer.listArchives(ctx, *e.c)
 	forbidden, err := e.restorer.FindForbiddenArchives(ctx, e.t, all)
@@ -92,11 +105,10 @@ func (e *restoreEngine) recordContinued(ctx context.Context) {
 	survey, inUse := e.summarizeSurvey()
 	own, unseen := e.listUnproven(all, forbidden, survey, inUse)
 	for _, a := range own {
-		isLeftOut := slices.ContainsFunc(separate, func(c history.Copy) bool {
-			return c.Record != nil && slices.Contains(restore.VolumesOf(c.Record), a.Name)
-		})
-		if name := datasource.ArchiveID(a.Name, a.Snapshot); !isLeftOut && !slices.Contains(unseen, a) && len(status.Continued) < maxArchiveNames {
-			status.Continued = append(status.Continued, name)
+		if !slices.Contains(unseen, a) {
+			add(datasource.ArchiveID(a.Name, a.Snapshot), func(c history.Copy) bool {
+				return c.Record != nil && slices.Contains(restore.VolumesOf(c.Record), a.Name)
+			})
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -58,7 +59,40 @@ var copyOutages = map[string]struct {
 	"a backup of another history, and a stopped survivor": {cause: func(t *teller) { t.reinstallBesideBackup(); t.scale(0) }},
 	"a scheduled snapshot that is ahead":                  {cause: func(t *teller) { t.write(20, 1, 2); t.save(fromSchedule); t.loseClaims(1, 2); t.scale(0) }},
 	"a backup that is ahead of a running survivor":        {cause: func(t *teller) { t.write(20, 1, 2); t.save(fromBackup); t.loseClaims(1, 2); t.keepRunning() }},
+	"a split that shows only after the stop, beside a backup": {cause: func(t *teller) {
+		t.write(20, 1, 2)
+		t.save(fromBackup)
+		t.loseClaims(1, 2)
+		t.keepRunning()
+		t.api.afterConfirmation = func() {
+			t.startEmpty(3, 1, 2)
+			t.api.afterConfirmation, t.hasChanged = nil, true
+		}
+	}},
+	"a fork beside a running member":  {cause: (*teller).forkBesideRunningMember},
+	"a fork beside an unreadable WAL": {cause: func(t *teller) { t.forkBesideRunningMember(); t.api.hidesRunningWALs = true }},
+	"a published revision beside an empty side": {cause: func(t *teller) {
+		t.write(20, 1, 2)
+		t.published = t.current.revision()
+		t.split(0)
+		t.scale(0)
+	}},
+	"a user that only the scheduled snapshot has": {cause: func(t *teller) { t.addUser(1, 2); t.save(fromSchedule); t.loseClaims(1, 2); t.scale(0) }},
 
+	"an idle cluster beside its schedule": {needsNoFlag: true, cause: func(t *teller) {
+		t.addUser(0, 1, 2)
+		t.api.tick(24 * time.Hour)
+		t.saveBoth()
+		t.loseClaims(1, 2)
+		t.keepRunning()
+	}},
+	"a backup after a return": {needsNoFlag: true, cause: func(t *teller) {
+		t.snapshot = t.current
+		pastEvents["restored snapshot"](t)
+		t.write(5, 0, 1, 2)
+		t.save(fromBackup)
+		t.destroyAll()
+	}},
 	"older backups":         {needsNoFlag: true, cause: func(t *teller) { t.saveBoth(); t.age(0, 1, 2); t.loseClaims(1, 2); t.keepRunning() }},
 	"equal backups":         {needsNoFlag: true, cause: func(t *teller) { t.age(0, 1, 2); t.saveBoth(); t.loseClaims(1, 2); t.scale(0) }},
 	"a stop beside backups": {needsNoFlag: true, cause: func(t *teller) { t.saveBoth(); t.age(0, 1, 2); t.scale(0) }},
@@ -118,6 +152,23 @@ func (p *past) change(ordinal int, do func(*stored)) {
 	s := p.volumes[p.volumeOf(ordinal)]
 	do(&s)
 	p.volumes[p.volumeOf(ordinal)] = s
+}
+
+// forkBesideRunningMember leaves the first member running without a quorum. The second member is stopped, and has writes of its own.
+func (t *teller) forkBesideRunningMember() {
+	t.fork(3, 10)
+	t.loseClaims(2)
+	t.provisionFor(2, nil)
+	t.scale(3)
+	t.running = []int{0}
+}
+
+// destroyAll destroys the data of all members, who keep their volumes.
+func (t *teller) destroyAll() {
+	for i := range 3 {
+		t.change(i, func(s *stored) { s.isDestroyed = true })
+	}
+	t.scale(0)
 }
 
 // age lets some members take writes until they have compacted their keys, and their WALs have lost their beginning.

@@ -50,6 +50,9 @@ func findProofByGap(surveyed *restore.View, random *rand.Rand) string {
 	source.RestoreData = source.DeepCopy()
 	for i := range copies {
 		copies[i].RestoreData = copies[i].DeepCopy()
+		if source.Kind == history.Backup { // Any split keeps a backup from containing a member. The other side then needs consent anyway.
+			copies[i].Side = 0
+		}
 	}
 	before := history.ListUncontained(source, copies)
 	if len(before) == 0 {

@@ -25,7 +25,7 @@ type story struct {
 	outage, way string
 	policy      corev1.PersistentVolumeReclaimPolicy
 	isAged      bool
-	// hasOlderRelease is true if restores leave their work volumes to the StorageClass, as 719ede07 did.
+	// hasOlderRelease is true if restores leave their work volumes to the StorageClass, and renew the member IDs, as 719ede07 did.
 	hasOlderRelease bool
 }
 
@@ -121,7 +121,11 @@ type teller struct {
 	faults, log []string
 	// isOver is true if an outage has lasted, because none of the cluster's data was left.
 	isOver bool
-	ends   map[string]int
+	// needsFlag is true if the last outage has ended with --allow-data-loss.
+	needsFlag bool
+	// hasChanged is true if the members have written since the last command was printed.
+	hasChanged bool
+	ends       map[string]int
 }
 
 func (t *teller) scale(replicas int32) { t.api.set.Spec.Replicas = &replicas }
@@ -141,7 +145,7 @@ func (t *teller) fault(is bool, what string) {
 }
 
 func (t *teller) tell(s story) {
-	t.api.keepsWorkVolumes = s.hasOlderRelease
+	t.api.keepsWorkVolumes, t.renewsMemberIDs = s.hasOlderRelease, s.hasOlderRelease
 	t.write(2, 0, 1, 2)
 	for _, event := range s.events {
 		if !t.isOver {
@@ -155,6 +159,7 @@ func (t *teller) tell(s story) {
 		if !isGeneral {
 			cause = copyOutages[s.outage].cause
 		}
+		t.needsFlag = false
 		t.repair(cause, s.way)
 		t.fault(s.needsNoFlag() && t.ends[v1alpha1.TaskReasonNewerData] > refusals, "it needs the flag although the source contains every copy")
 	}
@@ -204,6 +209,12 @@ func (t *teller) repair(cause func(*teller), way string) {
 		t.log = append(t.log, fmt.Sprintf("%+v: %s %s", command, out.refused, out.message))
 		t.ends[out.end()]++
 		t.judgeMessage(out, acknowledged, command)
+		if t.running != nil && strings.Contains(out.message, "--replicas 0', and run the command again") && out.refused == v1alpha1.TaskReasonQuorumPossible {
+			t.scale(0)
+			t.running, refusals[command] = nil, ""
+			continue
+		}
+		t.fault(out.refused == v1alpha1.TaskReasonQuorumPossible && t.hasForked(), "it advises starting the members of a fork together")
 		if out.refused == "" {
 			kept := countKept(acknowledged, result)
 			t.fault(kept < best && !(command.allowLoss && shown >= best), "the loss was avoidable")
@@ -212,7 +223,9 @@ func (t *teller) repair(cause func(*teller), way string) {
 			t.judgeConsent(command, out, result)
 			return
 		}
-		t.fault(isOffered && (command.from != fromSchedule || command.allowLoss), "a printed command is refused") // Only that task reads the snapshot.
+		mayBeRefused := t.hasChanged || (command.from == fromSchedule && !command.allowLoss) // Only that task reads the snapshot.
+		t.fault(isOffered && !mayBeRefused, "a printed command is refused")
+		t.hasChanged = false
 		for _, offer := range listOffers(command, out.message) {
 			if shown = max(shown, countKept(acknowledged, t.dataOf(offer.from))); offer.from == fromFile {
 				snapshots = append(snapshots, offer)
@@ -224,6 +237,17 @@ func (t *teller) repair(cause func(*teller), way string) {
 	}
 	t.fault(best > 0, "no advice ends the outage")
 	t.isOver = true
+}
+
+// hasForked reports whether two members each have a write that the other member lacks.
+func (t *teller) hasForked() bool {
+	for i := range 3 {
+		a, b := t.volumes[t.volumeOf(i)], t.volumes[t.volumeOf((i+1)%3)]
+		if countKept(a, b) < min(len(a.writes)-a.uncommitted, len(b.writes)-b.uncommitted) {
+			return true
+		}
+	}
+	return false
 }
 
 // hasOwnSnapshot reports whether the user's snapshot has only writes of the present history.
@@ -250,6 +274,8 @@ func (t *teller) judgeConsent(command restoreCommand, out outcome, result stored
 	saysNone := slices.ContainsFunc(out.statements, func(s v1alpha1.RestoreStatement) bool { return s.Loss == v1alpha1.LossNone })
 	t.fault(leftOut != nil && !command.allowLoss, "writes are left out unasked")
 	t.fault(leftOut != nil && saysNone, "it says that nothing is lost beside writes that are left out")
+	t.fault(t.published > 0 && result.revision() < t.published && !command.allowLoss, "published writes are lost unasked")
+	t.needsFlag = t.needsFlag || command.allowLoss
 	for _, write := range leftOut {
 		t.givenUp[write] = true
 	}
@@ -439,16 +465,19 @@ func TestRestoreModelWithPast(t *testing.T) {
 	}
 	api, faults, ends := newDisasterAPI(t), map[string]int{}, map[string]int{}
 	api.useOneClaim()
+	flagged := 0
 	for _, s := range all {
 		told := &teller{past: newPast(api, s.policy, s.isAged), ends: ends}
-		told.tell(s)
+		if told.tell(s); told.needsFlag {
+			flagged++
+		}
 		for _, fault := range slices.Compact(told.faults) {
 			if faults[fault]++; faults[fault] <= 3 {
 				t.Errorf("%s\n%+v\n%s", fault, s, strings.Join(told.log, "\n"))
 			}
 		}
 	}
-	t.Logf("%d stories; the restores end with %v; faults: %v", len(all), ends, faults)
+	t.Logf("%d stories, of which %d need the flag; the restores end with %v; faults: %v", len(all), flagged, ends, faults)
 	for _, end := range []string{"loss Unknown", v1alpha1.TaskReasonNewerData, v1alpha1.TaskReasonNoSource} {
 		if ends[end] == 0 {
 			t.Errorf("no restore ends with %q, only with %v", end, slices.Sorted(maps.Keys(ends)))

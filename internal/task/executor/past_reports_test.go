@@ -30,7 +30,7 @@ func (p *past) describe(s stored, asked restore.Job) restore.Found {
 	if s.isDamaged {
 		f.Corrupt, f.Recovery = "it is damaged", v1alpha1.RecoveryWhole
 	}
-	f.Voters, f.IDs = listed(s.clusterID, 3)
+	f.Voters, f.IDs = listed(s.idPrefix, 3)
 	f.Voters[replacedOrdinal].ID, f.IDs = s.memberID(replacedOrdinal), append(f.IDs, s.newIDs...)
 	compacted, purged, isWhole := s.compacted, s.purged, !s.hasShortWAL
 	if p.isAged && len(s.writes) > s.inherited && s.lineage != p.stray.lineage {
@@ -43,6 +43,7 @@ func (p *past) describe(s stored, asked restore.Job) restore.Found {
 		f.Origin, f.Began, f.LogStart = s.origin, s.began, 1
 	}
 	addKeys(&f, compacted, f.Revision, asked.Ends, func(revision int64) any { return s.writes[:revision-s.jump-1] })
+	f.Auth = fmt.Sprint("users", s.user)
 	return f
 }
 
@@ -61,6 +62,10 @@ func (s stored) log(purged int, isWhole bool) (log []history.Entry) {
 		}
 		add(i-s.inherited+notWrites+1, term, s.writes[i])
 	}
+	if s.isUserLogged {
+		last := log[len(log)-1]
+		add(int(last.Index)+1, int(last.Term), s.user)
+	}
 	return log
 }
 
@@ -71,7 +76,8 @@ func (s stored) describeLog(f *restore.Found, log []history.Entry, asked []int64
 	committed, round := last.Index-int64(s.uncommitted), history.CheckpointRevisions(first.Index, last.Index)
 	for i, e := range log {
 		isNewTerm := i == 0 || log[i-1].Term != e.Term
-		if isNewTerm || e.Index == committed || slices.Contains(round, e.Index) {
+		isLastOfTerm := i == len(log)-1 || log[i+1].Term != e.Term
+		if isNewTerm || isLastOfTerm || e.Index == committed || slices.Contains(round, e.Index) {
 			samples = append(samples, e)
 		}
 		if isNewTerm && e.Index <= committed {
@@ -96,6 +102,7 @@ func (p *past) reportArchive(name string, asked restore.Job) restore.Found {
 
 func (p *past) findArchives(a *disasterAPI) []model.Archive { return a.readArchives() }
 func (p *past) gives(ordinal int) int64                     { return p.volumes[p.volumeOf(ordinal)].revision() }
+func (p *past) revisionOf(given int64) int64                { return given }
 func (p *past) judgeStart(restore.View) []string            { return nil }
 
 func (p *past) made(from string, job restore.Job) (restore.Made, int64) {
@@ -122,5 +129,6 @@ func (p *past) save(from string) {
 	s.at = p.api.tick(time.Second)
 	if p.saved[from] = s; from == fromSchedule {
 		p.api.scheduled = &model.ScheduledSnapshot{CronJob: "main-snapshots", Location: "pvc/backups", File: "newest.db", Revision: s.revision(), Started: s.at}
+		p.api.scheduled.Auth = fmt.Sprint("users", s.user)
 	}
 }

@@ -25,7 +25,8 @@ import (
 
 // lineage is one etcd cluster, from its bootstrap or restore on. Each bootstrap has the same IDs.
 type lineage struct {
-	clusterID, origin string
+	// The members' IDs begin with idPrefix.
+	clusterID, idPrefix, origin string
 	// inherited is the number of writes that a restore has brought along, and jump is what restores have added to the revision.
 	inherited int
 	jump      int64
@@ -49,6 +50,9 @@ type stored struct {
 	purged, beforeElection int
 	// uncommitted is the number of last writes that are only in the WAL of a leader which has lost its followers.
 	uncommitted int
+	// user is the number of a user that was added after the last write, or 0. isUserLogged is false once a restore has begun a new log.
+	user         int
+	isUserLogged bool
 	// isDamaged is true if all data can be recovered, and isDestroyed if nothing can.
 	isDamaged, isDestroyed bool
 }
@@ -60,7 +64,7 @@ func (s stored) memberID(ordinal int) string {
 	if ordinal == replacedOrdinal && len(s.newIDs) > 0 {
 		return s.newIDs[len(s.newIDs)-1]
 	}
-	return fmt.Sprint(s.clusterID, ordinal)
+	return fmt.Sprint(s.idPrefix, ordinal)
 }
 
 func (s stored) revision() int64 { return s.jump + int64(len(s.writes)) + 1 }
@@ -92,13 +96,17 @@ type past struct {
 	chosen string
 	// abortsRestores is true if each restore is aborted after its point of no return.
 	abortsRestores bool
+	// renewsMemberIDs is true if restores give the members new IDs, and false if the members get the IDs of a bootstrap.
+	renewsMemberIDs bool
+	// published is the highest revision that an EtcdMember has published, or 0.
+	published int64
 	// running lists the members that answer. serving lists those of them that have a quorum.
 	running, serving []int
 }
 
 func newPast(a *disasterAPI, policy corev1.PersistentVolumeReclaimPolicy, isAged bool) *past {
 	a.claims, a.volumes, a.members, a.clock = nil, nil, []v1alpha1.EtcdMember{}, time.Unix(1e9, 0)
-	a.scheduled, a.afterConfirmation = nil, nil
+	a.scheduled, a.afterConfirmation, a.hidesRunningWALs = nil, nil, false
 	p := &past{api: a, policy: policy, isAged: isAged, volumes: map[string]stored{}, saved: map[string]stored{}, givenUp: map[int]bool{}}
 	p.install()
 	return p
@@ -123,7 +131,7 @@ func (p *past) provisionFor(ordinal int, annotations map[string]string) string {
 // the manifest determines.
 func (p *past) bootstrap(from stored, ordinals ...int) stored {
 	data := stored{writes: from.writes, compacted: from.compacted, at: p.api.tick(time.Hour), lineage: &lineage{
-		clusterID: "a", origin: p.api.newName("origin"), inherited: len(from.writes),
+		clusterID: "a", idPrefix: "a", origin: p.api.newName("origin"), inherited: len(from.writes),
 	}}
 	if data.began = data.at; from.lineage != nil {
 		data.jump = from.jump
@@ -204,6 +212,13 @@ func (p *past) write(n int, ordinals ...int) {
 	for _, p.current.ordinal = range ordinals {
 		p.volumes[p.volumeOf(p.current.ordinal)] = p.current
 	}
+}
+
+// addUser acknowledges a new user, which makes no revision.
+func (p *past) addUser(ordinals ...int) {
+	p.lastWrite++
+	p.current.user, p.current.isUserLogged = p.lastWrite, true
+	p.write(0, ordinals...)
 }
 
 // newTask returns a task that has begun, and whose members have not.
@@ -319,6 +334,9 @@ func (p *past) restore(command restoreCommand, confirms bool) (out outcome, resu
 		runWithoutQuorum(m, p.report(i, restore.Job{}))
 		m.Live.Value.Serves = slices.Contains(p.serving, i)
 	}
+	if p.published > 0 {
+		c.Members[0].HighestRevision = known(p.published)
+	}
 	if len(a.claims) == 0 { // The plugin prepares such a StatefulSet as a new cluster.
 		for i := range 3 {
 			c.Members = append(c.Members, model.Member{Name: memberNamed(i), Pod: memberNamed(i), UID: "prepared"})
@@ -364,7 +382,10 @@ func (p *past) listLeftOut(other, data stored) []int {
 	if other.isWork || other.isDestroyed {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(other.writes[:len(other.writes)-other.uncommitted]), func(write int) bool { return p.givenUp[write] || slices.Contains(data.writes, write) })
+	acknowledged := append(slices.Clone(other.writes[:len(other.writes)-other.uncommitted]), other.user)
+	return slices.DeleteFunc(acknowledged, func(write int) bool {
+		return write == 0 || write == data.user || p.givenUp[write] || slices.Contains(data.writes, write)
+	})
 }
 
 // hasWritesBeyond reports whether a copy is contained in none of the sources.
@@ -385,10 +406,14 @@ func (p *past) listCopies() []stored {
 
 // rebuilt returns the data of the cluster that a restore makes from a source.
 func (p *past) rebuilt(source stored) stored {
-	return stored{writes: source.writes, compacted: source.revision() + restore.Bump, at: p.api.tick(time.Second), lineage: &lineage{
-		clusterID: p.api.newName("c"), origin: p.api.newName("origin"), inherited: len(source.writes), jump: source.jump + restore.Bump,
+	data := stored{writes: source.writes, user: source.user, compacted: source.revision() + restore.Bump, at: p.api.tick(time.Second), lineage: &lineage{
+		clusterID: p.api.newName("c"), idPrefix: "a", origin: p.api.newName("origin"), inherited: len(source.writes), jump: source.jump + restore.Bump,
 		began: p.api.clock.Add(time.Minute),
 	}}
+	if p.renewsMemberIDs {
+		data.idPrefix = data.clusterID
+	}
+	return data
 }
 
 // markRead leaves on each archive what reading it through a temporary PVC leaves.

@@ -109,6 +109,7 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 	if err := e.guardStartedMembers(ctx); err != nil {
 		return decision.Decision{}, err
 	}
+	e.recordBootstrapToken()
 	if decide.HasLostData(&e.view) {
 		e.view.Copies = e.listCopies(ctx)
 	}

@@ -3,6 +3,7 @@ package executor
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -159,14 +160,35 @@ func TestContinuingVolumes(t *testing.T) {
 	}
 }
 
-// TestSeparateClusterIsNotContinued restores a reinstalled cluster with consent. The restored cluster does not descend from the first installation.
-func TestSeparateClusterIsNotContinued(t *testing.T) {
+// TestConsentIsAskedOnce restores a reinstalled cluster with consent. Only the restored cluster's data needs no second consent for the archives of
+// the first installation.
+func TestConsentIsAskedOnce(t *testing.T) {
 	api := newDisasterAPI(t)
 	api.useOneClaim()
 	told := &teller{past: newPast(api, "Retain", false), ends: map[string]int{}}
+	first := told.volumeOf(0)
 	told.tell(story{events: []string{"reinstall"}, outage: "a stopped survivor", way: wayGuide})
-	if out, _ := told.restore(restoreCommand{from: fromAuto}, false); out.refused != v1alpha1.TaskReasonNewerData || told.faults != nil {
+	if out, _ := told.restore(restoreCommand{from: fromAuto}, false); out.refused != "" || told.faults != nil {
 		t.Errorf("a start of the restored cluster ends with %q: %s. The restore had the faults %q", out.refused, out.message, told.faults)
+	}
+	countGivenUp := func() int {
+		return len(slices.DeleteFunc(api.readArchives(), func(a model.Archive) bool { return a.GivenUpAt().IsZero() }))
+	}
+	if n := countGivenUp(); n != 3 {
+		t.Errorf("%d archives are given up, want the 3 of the first installation", n)
+	}
+	told.snapshot = told.volumes[first]
+	told.snapshot.writes = told.snapshot.writes[:1]
+	told.destroyAll()
+	out, _ := told.restore(restoreCommand{from: fromFile}, false)
+	if out.refused != v1alpha1.TaskReasonNewerData || !strings.Contains(out.message, "given up by the restore of") {
+		t.Errorf("the restore of an early snapshot ends with %q: %s", out.refused, out.message)
+	}
+	if out, _ = told.restore(restoreCommand{"archive=" + first, true}, true); out.refused != "" {
+		t.Fatalf("the restore of an archive that was given up ends with %q: %s", out.refused, out.message)
+	}
+	if slices.ContainsFunc(api.readArchives(), func(a model.Archive) bool { return a.Name == first && !a.GivenUpAt().IsZero() }) {
+		t.Errorf("archive %s was restored, and is still given up", first)
 	}
 }
 

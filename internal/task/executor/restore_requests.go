@@ -140,6 +140,13 @@ func (e *restoreEngine) rebuildTargets(ctx context.Context, _ step.Step) error {
 	return e.restorer.RequestTargets(ctx, e.c, e.t, requests)
 }
 
+// recordBootstrapToken records the token with the first step, because all Makers must derive the same IDs even if the template changes.
+func (e *restoreEngine) recordBootstrapToken() {
+	if token := newcluster.BootstrapToken(&e.view); token != "" && !e.view.Begun {
+		e.restoreStatus().BootstrapToken = token
+	}
+}
+
 // jobs returns the job for each member's helper pod.
 func (e *restoreEngine) jobs() ([]restore.Job, error) {
 	job, err := e.commonJob()
@@ -162,6 +169,9 @@ func (e *restoreEngine) commonJob() (restore.Job, error) {
 	job := restore.Job{Token: string(e.t.UID), Published: e.t.Status.Restore.PublishedRevision}
 	if members := len(e.view.Members); members != len(e.t.Spec.Members) {
 		job.Token += fmt.Sprint("-", members) // Change the token, so that no pod reuses data built for the previous members.
+	}
+	if len(e.view.Members) > 1 { // A single member has no peer that could refuse its bootstrap.
+		job.BootstrapToken = e.t.Status.Restore.BootstrapToken
 	}
 	job.AllowLoss, job.Rehearse = ptr.Deref(e.view.Request.AllowDataLoss, false), e.view.IsRehearsal()
 	if !datasource.IsExternal(&e.view) {

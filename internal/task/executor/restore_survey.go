@@ -256,8 +256,7 @@ func foundData(data v1alpha1.RestoreData, f *restore.Found) v1alpha1.RestoreData
 	data.ClusterID, data.Term, data.Index, data.Revision = v1alpha1.EtcdID(f.ClusterID), int64(f.Term), int64(f.Index), f.Revision
 	data.MemberID, data.Unapplied, data.Recovery = v1alpha1.EtcdID(f.MemberID), f.Unapplied, f.Recovery
 	data.Inconsistent, data.WithoutLog, data.Hashes = onlyTrue(f.Inconsistent), onlyTrue(f.WithoutLog), f.Hashes
-	data.Checkpoints, data.CompactRevision, data.Auth = truncate(f.Checkpoints, 512), f.Compacted, truncate(f.Auth, 16)
-	data.AuthEnabled = onlyTrue(f.AuthEnabled)
+	data.Checkpoints, data.CompactRevision = truncate(f.Checkpoints, 512), f.Compacted
 	addFiles(&data, f)
 	if f.Size > 0 {
 		data.DBSize = resource.NewQuantity(f.Size, resource.BinarySI)
@@ -283,7 +282,8 @@ func addFiles(data *v1alpha1.RestoreData, f *restore.Found) {
 	data.DataPath, data.WALPath, data.KnownIDs = f.Layout.Data, f.Layout.WAL, knownIDs(f)
 	data.IDFile, data.OtherFiles = f.Layout.IDFile, truncate(f.OtherFiles, 256)
 	data.Entries, data.Terms, data.LogStart, data.LastCommitted = truncate(f.Entries, 1024), f.Terms, int64(f.LogStart), int64(f.LastCommitted)
-	data.Origin, data.BeganAt = truncate(f.Origin, 16), restore.OptionalTime(f.Began)
+	data.Origin, data.BeganAt, data.Auth = truncate(f.Origin, 16), restore.OptionalTime(f.Began), truncate(f.Auth, 16)
+	data.AuthEnabled = onlyTrue(f.AuthEnabled)
 }
 
 func knownIDs(f *restore.Found) (ids []v1alpha1.EtcdID) {

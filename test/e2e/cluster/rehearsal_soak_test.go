@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -164,6 +165,6 @@ func TestReturnToEarlierSnapshot(t *testing.T) {
 	}
 	const back = "restore main --from pvc/backups --allow-downtime --allow-data-loss --yes"
 	b.run(back).Contains(t, 3, "less than half the keys", "--from "+list[3]+" --allow-downtime --allow-data-loss")
-	b.run(back+" --before "+list[columns]).Contains(t, 0, "20 keys", "other users, roles or passwords", "hold locks")
+	b.run(back+" --before "+list[columns]).Contains(t, 0, path.Base(list[3]), "other users, roles or passwords", "hold locks")
 	e2e.DiscardVolumes(t.Context(), t, b.lab, b.namespace)
 }

@@ -16,8 +16,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
-// TestRestoreSplit: after a restore, two members that lose their volumes form an empty cluster, which clients write to. The command that the refusal names
-// keeps the data of the third member, and the volumes of both sides.
+// TestRestoreSplit lets two members lose their volumes three times. While the third member responds, they form no cluster, even after a restore.
+// Without that member, they form an empty cluster, which clients write to. The command that the refusal names keeps the data of the third member,
+// and the volumes of both sides.
 func TestRestoreSplit(t *testing.T) {
 	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
@@ -38,14 +39,27 @@ func TestRestoreSplit(t *testing.T) {
 	}
 	put("kept", pods[2])
 	c.Plugin(t, "doctor", c.Ref).Contains(t, 0, "NOTICE BootstrapsAgain")
-	set.LoseClaim(t, 0)
-	set.LoseClaim(t, 1)
-	c.Plugin(t, "restore", c.Ref, "--yes").Contains(t, 0, "the cluster is restored", "--initial-cluster-state=existing")
-	c.WaitReady(t)
+	for range 2 {
+		set.LoseClaim(t, 0)
+		set.LoseClaim(t, 1)
+		e2e.WaitFor(t, e2e.Settled, "etcd refuses to bootstrap "+pods[1], func(ctx context.Context) error {
+			if log, _ := c.Lab.TryKubectl(ctx, "logs", "-n", c.Namespace, pods[1]); !strings.Contains(log, "has already been bootstrapped") {
+				return e2e.ErrNotYet
+			}
+			return nil
+		})
+		restored := c.Plugin(t, "restore", c.Ref, "--yes")
+		if restored.Contains(t, 0, "the cluster is restored"); strings.Contains(restored.Stdout, "--initial-cluster-state") {
+			t.Error("the result advises another initial cluster state, although the members are as safe as before")
+		}
+		c.WaitReady(t)
+	}
 
+	cutOff := c.Lab.Partition(t, c.Namespace, pods[2])
 	set.LoseClaim(t, 0)
 	set.LoseClaim(t, 1)
 	put("left out", pods[0])
+	cutOff.Heal(t)
 	volumes := []string{}
 	for _, pod := range pods {
 		volumes = append(volumes, c.Lab.Kubectl(t, "get", "pvc", "-n", c.Namespace, c.Claims(pod)[0], "-o", "jsonpath={.spec.volumeName}"))

@@ -295,6 +295,25 @@ func (r *rollingCluster) restoreSurvivor(t *testing.T, p *druidPods) {
 	r.finish(t, w)
 }
 
+// loseAllVolumes gives all members empty volumes. At the next start, the first member starts after the others.
+func (r *rollingCluster) loseAllVolumes(t *testing.T, p *druidPods) {
+	var faults []*lab.Fault
+	for _, pod := range p.Pods() {
+		faults = append(faults, r.lab.Crash(t, r.namespace(), pod, lab.EtcdContainer))
+	}
+	p.unprotected(t, func() {
+		for i := range p.Pods() {
+			r.etcd.LoseClaim(t, i)
+		}
+		late := []byte(`{"metadata":{"annotations":{"` + druid.AnnotationStartLast + `":""}}}`)
+		_, err := r.lab.Client().CoordinationV1().Leases(p.Namespace).Patch(t.Context(), "main-0", types.MergePatchType, late, metav1.PatchOptions{})
+		e2e.NoError(t, err)
+	})
+	for _, f := range faults {
+		f.Heal(t)
+	}
+}
+
 // restoreBackup loses all volumes, after the backup was verified with and without a gap. One restored member starts after the others.
 func (r *rollingCluster) restoreBackup(t *testing.T, p *druidPods) {
 	id, w := r.identity(t), e2e.StartWriter(t, p.Client(t), 50*time.Millisecond) // each snapshot needs a write
@@ -325,21 +344,7 @@ func (r *rollingCluster) restoreBackup(t *testing.T, p *druidPods) {
 		r.plugin(t, "backup", "verify", "main", "--rehearse").Contains(t, 0, "RESTORED-IN", "backup ")
 	}
 
-	var faults []*lab.Fault
-	for _, pod := range p.Pods() {
-		faults = append(faults, r.lab.Crash(t, r.namespace(), pod, lab.EtcdContainer))
-	}
-	p.unprotected(t, func() {
-		for i := range p.Pods() {
-			r.etcd.LoseClaim(t, i)
-		}
-		late := []byte(`{"metadata":{"annotations":{"` + druid.AnnotationStartLast + `":""}}}`)
-		_, err := r.lab.Client().CoordinationV1().Leases(p.Namespace).Patch(t.Context(), "main-0", types.MergePatchType, late, metav1.PatchOptions{})
-		e2e.NoError(t, err)
-	})
-	for _, f := range faults {
-		f.Heal(t)
-	}
+	r.loseAllVolumes(t, p)
 	if e2e.Soaking() { // 'backup verify' above reads it in the same way
 		r.lab.Exec(t, "mv", first, aside)
 		r.refused(t, v1alpha1.TaskReasonBackupUnusable, "--from", "backup")
@@ -352,12 +357,7 @@ func (r *rollingCluster) restoreBackup(t *testing.T, p *druidPods) {
 	}
 
 	leases := p.leases(t)
-	if e2e.Soaking() { // A backup has no cluster ID, so no record leads to it from the archives of the earlier restore.
-		r.refused(t, v1alpha1.TaskReasonNewerData)
-		r.restore(t, "", id, "--allow-data-loss")
-	} else {
-		r.restore(t, "", id)
-	}
+	r.restore(t, "", id)
 	if s, err := p.said(t.Context()); err != nil || s.condition("AllMembersReady") != "True AllMembersReady" || !slices.ContainsFunc(r.lastTask(t).Status.Members, func(m v1alpha1.TaskMemberStatus) bool {
 		return string(m.NewID) == s.Members[0].ID
 	}) {

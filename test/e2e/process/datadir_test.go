@@ -28,6 +28,9 @@ import (
 
 // rawCluster is a real etcd of three members, whose processes and data are the test's alone.
 type rawCluster struct {
+	// bootstrapToken is the token from which rebuild derives the member IDs. If it is empty, the members get new IDs.
+	bootstrapToken string
+
 	t       *testing.T
 	path    string
 	args    []string

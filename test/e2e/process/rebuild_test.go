@@ -135,6 +135,7 @@ func (c *rawCluster) rebuild(set, token string) {
 	for i, m := range c.members {
 		must(c.t, os.RemoveAll(m.paths.Data))
 		target := rebuild.Target{Paths: m.paths, Member: all[i], Members: all, Token: token, Etcdutl: apiserver.Binary(c.t, set, "etcdutl"), Published: published}
+		target.BootstrapToken = c.bootstrapToken
 		if i == 0 {
 			must(c.t, rebuild.Restore(c.t.Context(), database, target))
 		} else {

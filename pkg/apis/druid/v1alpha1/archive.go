@@ -14,8 +14,8 @@ const (
 	// AnnotationFormerClaim preserves the name of a volume's former PVC, and the time when the volume was released, after a restore has read the
 	// volume through a temporary PVC. The value is JSON. Unlike AnnotationArchive, it does not permit deleting the volume.
 	AnnotationFormerClaim = "etcdmember.github.io/archive-former-claim"
-	// AnnotationContinued says which cluster has continued an archive's data. The value is JSON. Unlike AnnotationArchive, it does not permit
-	// pruning the archive.
+	// AnnotationContinued says which cluster has continued an archive's data, or has given the data up. The value is JSON. Unlike
+	// AnnotationArchive, it does not permit pruning the archive.
 	AnnotationContinued = "etcdmember.github.io/archive-continued"
 	// AnnotationFilled marks a PVC whose volume a task has filled with the cluster's data. It informs clients that cannot read
 	// PersistentVolumes. The value is JSON with the volume's name, the task's name, and the time since which the data has existed.

@@ -38,6 +38,9 @@ type RestoreArchive struct {
 	// continuedBy says which data descends from the archive, according to the records of earlier tasks.
 	// +optional
 	ContinuedBy *RestoreDescendants `json:"continuedBy,omitempty"`
+	// givenUpAt is when a restore has left out the archive with the user's consent. The field is absent if no restore has done so.
+	// +optional
+	GivenUpAt *metav1.Time `json:"givenUpAt,omitempty"`
 	// pending is true if the task has yet to read the archive.
 	// +optional
 	Pending *bool `json:"pending,omitempty"`
@@ -67,6 +70,22 @@ type RestoreDescendants struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	ClusterIDs []EtcdID `json:"clusterIDs,omitempty"`
+	// restores lists the latest of those restores. A backup has no cluster ID, and is recognized by its revision and its time.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	Restores []EarlierRestore `json:"restores,omitempty"`
+}
+
+// EarlierRestore is a restore that has continued an archive, or has given the archive up.
+type EarlierRestore struct {
+	// revision is the first revision of the restored cluster.
+	// +required
+	// +kubebuilder:validation:Minimum=1
+	Revision int64 `json:"revision,omitempty"`
+	// startedAt is when the restore began.
+	// +required
+	StartedAt metav1.Time `json:"startedAt,omitempty,omitzero"`
 }
 
 // RestoreOldCluster describes the cluster whose data a task restores into a new cluster.

@@ -22,6 +22,9 @@ type RestoreChoice struct {
 	// writtenAt is when the data was last written.
 	// +optional
 	WrittenAt *metav1.Time `json:"writtenAt,omitempty"`
+	// givenUpAt is when an earlier restore has left out the data with the user's consent.
+	// +optional
+	GivenUpAt *metav1.Time `json:"givenUpAt,omitempty"`
 	// requested is true for the source of this task.
 	// +optional
 	Requested *bool `json:"requested,omitempty"`

@@ -97,6 +97,18 @@ type TaskRestore struct {
 	// +kubebuilder:validation:MaxItems=256
 	// +kubebuilder:validation:items:MaxLength=280
 	Continued []string `json:"continued,omitempty"`
+	// givenUp lists the archives of continued that the source is not proven to contain, and whose loss you have accepted.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=256
+	// +kubebuilder:validation:items:MaxLength=280
+	GivenUp []string `json:"givenUp,omitempty"`
+	// bootstrapToken is the initial cluster token in the pod template. The restored members get the IDs that etcd derives from this
+	// token, so that etcd still refuses to bootstrap a member again. If the field is absent, the members get new IDs.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=1024
+	BootstrapToken string `json:"bootstrapToken,omitempty"`
 	// oldCluster is set if the source is compared with the data of the cluster that spec.config.restore.oldCluster names. The field is
 	// absent if the task only makes a copy.
 	// +optional

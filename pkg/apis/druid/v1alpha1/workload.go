@@ -63,6 +63,8 @@ const (
 	ComponentSnapshot = "etcd-snapshot"
 	// AnnotationSnapshotOf is the cluster, such as sts/main or etcd/main.
 	AnnotationSnapshotOf = "etcdmember.github.io/snapshot-of"
+	// AnnotationNewestSnapshot, on a CronJob, is the controller's copy of the report of the newest successful Job. The value is JSON.
+	AnnotationNewestSnapshot = "etcdmember.github.io/newest-snapshot"
 )
 
 // AnnotationDefragSchedule, on an Etcd or a StatefulSet, makes the controller defragment the members on a schedule. The value is JSON with
