@@ -161,6 +161,7 @@ func TestPruneOnRecord(t *testing.T) {
 		"rolled":   `"clusterID":"c1","revision":50,"successor":"lost"`,
 		"earlier":  `"clusterID":"c2","revision":1000000070`,
 		"left-out": `"clusterID":"c1","revision":94,"noSuccessor":"LeftOut"`,
+		"wrecked":  `"clusterID":"c1","revision":75,"noSuccessor":"LeftOut"`,
 		"before":   `"clusterID":"c1","revision":94`,
 		"namesake": `"clusterID":"c2","revision":1000000070,"successor":"pv-used","successorUID":"other"`,
 		"shared":   `"clusterID":"c2","revision":1000000070,"successor":"pv-used"`,
@@ -186,6 +187,9 @@ func TestPruneOnRecord(t *testing.T) {
 	says("archive prune --older-than=1d --dry-run=client", 0, "the data of 1 kept archive", "archive delete sts/main -n ns --older-than 1d --dry-run")
 	says("archive delete main --older-than=1d --dry-run", 0, "\nrolled ", "freed 4 archives (dry run)",
 		"keeps left-out of main-0: this volume may have writes that were not restored", "keeps before of", "keeps namesake of", "keeps shared of")
+	says("archive delete main --older-than=1d --dry-run", 0, "given up the data of 1 kept archive", "--older-than 1d --allow-data-loss --dry-run")
+	says("archive delete main --older-than=1d --dry-run --allow-data-loss", 0, "freed 5 archives", "exist nowhere else:\nNAME ", "\nwrecked ",
+		"lost permanently", "keeps left-out of main-0: the cluster has a lower revision", "archive delete left-out -n ns")
 	says("archive delete main --older-than=100y --dry-run", 0, "freed 0 archives", "keeps rolled of main-0: too young")
 	says("archive delete main --older-than=1d", invocation.ExitError, "delete 4 archives permanently", "confirm with --yes")
 	says("archive delete main --older-than= --yes", invocation.ExitError, "--older-than is required")

@@ -21,6 +21,8 @@ type Heir struct {
 	Gone bool
 	// AcceptsDescent is true if the user accepts the records of descent where a successor is lost. Pruning does not.
 	AcceptsDescent bool
+	// AcceptsLoss is true if the user agrees to delete the data that a restore has given up.
+	AcceptsLoss bool
 	// Volumes lists the volumes that the members use.
 	Volumes []string
 	// ClusterID and Revision come from the member with the highest revision. Zero values mean unknown.
@@ -87,6 +89,22 @@ func AwaitsVolume(c *model.Cluster, claim string) bool {
 // PruneArchive checks whether an archive may be deleted without being named by the user. The map kept has all archived volumes by name. The
 // messages do not name the archive, so that callers can count archives with the same message.
 func PruneArchive(a model.Archive, kept map[string]model.Archive, h Heir) *Objection {
+	// Earlier releases wrote such a record when they only read a volume that a StorageClass had retained.
+	if a.NoSuccessor == v1alpha1.ArchiveNotVerified && a.Task == "" {
+		return refuseDeletion("no task has archived this volume")
+	}
+	objection := checkReplaced(a, kept, h)
+	if objection == nil || !h.AcceptsLoss {
+		return objection
+	}
+	if g := FindGivenUp(a, kept); !g.At.IsZero() {
+		return h.CheckRestoredData(g)
+	}
+	return objection
+}
+
+// checkReplaced checks that the cluster has every write of an archive.
+func checkReplaced(a model.Archive, kept map[string]model.Archive, h Heir) *Objection {
 	switch {
 	case a.NoSuccessor == v1alpha1.ArchiveEmpty:
 		return nil
@@ -94,9 +112,6 @@ func PruneArchive(a model.Archive, kept map[string]model.Archive, h Heir) *Objec
 		return refuseDeletion("this volume may have writes that were not restored")
 	case a.NoSuccessor == v1alpha1.ArchiveInterrupted:
 		return refuseDeletion("the task ended before all volumes were changed")
-	// Earlier releases wrote such a record when they only read a volume that a StorageClass had retained.
-	case a.NoSuccessor == v1alpha1.ArchiveNotVerified && a.Task == "":
-		return refuseDeletion("no task has archived this volume")
 	case h.Gone:
 		return nil
 	case a.NoSuccessor != "":
@@ -117,8 +132,10 @@ func PruneArchive(a model.Archive, kept map[string]model.Archive, h Heir) *Objec
 
 // ListLinks returns the newer archives that connect an archive with a volume in use. Without these archives, the archive can never be pruned.
 func ListLinks(a model.Archive, kept map[string]model.Archive, h Heir) []string {
-	_, links, _ := h.follow(a, kept)
-	return links
+	if _, links, found := h.follow(a, kept); found || !h.AcceptsLoss {
+		return links
+	}
+	return FindGivenUp(a, kept).links
 }
 
 // follow follows the records that the user accepts. followSuccessors describes the results.

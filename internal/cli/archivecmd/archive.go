@@ -155,7 +155,7 @@ func newArchiveListCommand(f *invocation.Factory) *cobra.Command {
 
 REVISION is the member's revision when the data was archived, and AGE is the time since then. STATE is Kept, InUse (a PVC uses the
 volume), Deleting, Failed or Unknown. The state is Unknown, for example, if the data is on the disk of a node that no longer
-exists. 'archive show' gives the reason.
+exists. 'archive show' gives the reason. If a restore has left out archives with your consent, the column GIVEN-UP marks them.
 
 With -o wide, the column KEPT BECAUSE shows why 'archive prune' keeps an archive. <none> means that 'archive prune' deletes the
 archive once the archive is old enough.

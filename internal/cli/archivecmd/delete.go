@@ -23,7 +23,8 @@ import (
 )
 
 func newArchiveDeleteCommand(f *invocation.Factory) *cobra.Command {
-	o := &archivePruneOptions{archiveOptions: newArchiveOptions(f), acceptsDescent: true}
+	o := &archivePruneOptions{archiveOptions: newArchiveOptions(f), accepts: acceptsDescent}
+	var allowLoss bool
 	cmd := &cobra.Command{
 		Use:   "delete (NAME... | CLUSTER --older-than AGE)",
 		Short: "Delete archives together with their storage",
@@ -34,8 +35,11 @@ An archive that you name is deleted even if it has the only copy of some writes.
 that a PVC uses, that an unfinished task refers to, or that no task is known to have archived.
 
 With --older-than, the command deletes the old archives of one cluster, with the checks of 'archive prune'. Unlike prune, the command
-also follows the records of later tasks through other members' volumes and through restores from a member. An archive that may have
-writes which a restore gave up is kept. The command says why each archive is kept.
+also follows the records of later tasks through other members' volumes and through restores from a member. The command says why each
+archive is kept.
+
+An archive that a restore has given up may have writes that exist nowhere else. --allow-data-loss deletes such an archive too, if that
+restore is also older than --older-than and the cluster still has the restored data.
 
 You need permission to change PersistentVolumes.
 
@@ -45,6 +49,9 @@ Exit codes:
   3  The deletion was refused, or you did not confirm.`,
 		Example: `  # Show which archives of a restored cluster can be deleted
   kubectl etcdmember archive delete main --older-than 7d --dry-run
+
+  # Delete the old volumes of a cluster that returned to a backup a week ago
+  kubectl etcdmember archive delete main --older-than 7d --allow-data-loss
 
   # Delete two archives, whatever data they have
   kubectl etcdmember archive delete pvc-0a1b2c3d pvc-4e5f6a7b`,
@@ -61,6 +68,9 @@ Exit codes:
 			if err := cmp.Or(sharedflags.ExactlyOne(failure.Cluster, "cluster")(cmd, args), o.validate()); err != nil {
 				return err
 			}
+			if allowLoss {
+				o.accepts = acceptsLoss
+			}
 			// The command has no --live, and so queries the members if their published status is not enough.
 			o.Reader = reading.NewVerdictReader(f)
 			o.Flags, o.Live.MemberTimeout = cmd.Flags(), etcd.DefaultTimeout
@@ -68,6 +78,7 @@ Exit codes:
 		},
 	}
 	o.addSharedFlags(cmd, "The argument is then a cluster.")
+	o.Flags.BoolVar(&allowLoss, "allow-data-loss", false, "With --older-than, also delete the archives that a restore has given up.")
 	o.Flags.Lookup("dry-run").NoOptDefVal = string(kubeapi.DryRunClient)
 	return cmd
 }

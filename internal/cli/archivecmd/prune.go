@@ -5,11 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"maps"
 	"slices"
 	"strconv"
-	"strings"
 	"sync"
 	"time"
 
@@ -30,7 +27,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/source"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
-	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/archives"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -42,8 +38,7 @@ const parallelDeletes = 16
 // archivePruneOptions are the options of prune and of delete, which select archives by age in the same way.
 type archivePruneOptions struct {
 	archiveOptions
-	// acceptsDescent is true for delete. See safety.Heir.
-	acceptsDescent bool
+	accepts acceptance
 
 	olderThan string
 	dryRun    kubeapi.DryRun
@@ -53,6 +48,15 @@ type archivePruneOptions struct {
 	age    time.Duration
 	client dynamic.Interface
 }
+
+// acceptance says on which grounds an archive may be deleted. Each value includes the earlier ones. See safety.Heir.
+type acceptance int
+
+const (
+	acceptsSuccessors acceptance = iota // prune
+	acceptsDescent                      // delete
+	acceptsLoss                         // delete --allow-data-loss
+)
 
 func newArchivePruneCommand(f *invocation.Factory) *cobra.Command {
 	o := &archivePruneOptions{archiveOptions: newArchiveOptions(f)}
@@ -181,7 +185,7 @@ func (o *archivePruneOptions) read(ctx context.Context) ([]model.Archive, ownerF
 			reports[c.Key] = &r
 		}
 	}
-	if len(reports)+len(all) == 0 && o.acceptsDescent { // The argument may be the name of an archive.
+	if len(reports)+len(all) == 0 && o.accepts >= acceptsDescent { // The argument may be the name of an archive.
 		return nil, nil, fmt.Errorf("no cluster %s%s. To delete archives by name, omit --older-than", o.Clusters[0].Name, o.ScopeSuffix())
 	}
 	if len(reports) == 0 && (len(all) == 0 || !selector.Empty()) {
@@ -194,11 +198,11 @@ func (o *archivePruneOptions) read(ctx context.Context) ([]model.Archive, ownerF
 }
 
 // split returns the archives to delete, and the archives to keep with their reasons.
-func (o *archivePruneOptions) split(all []model.Archive, ownerOf ownerFunc, acceptsDescent bool) (due, kept []model.Archive) {
+func (o *archivePruneOptions) split(all []model.Archive, ownerOf ownerFunc, accepts acceptance) (due, kept []model.Archive) {
 	all = slices.Clone(all)
 	archives.ExplainKept(all, func(a model.Archive) archives.Owner {
 		owner := ownerOf(a)
-		owner.Heir.AcceptsDescent = acceptsDescent
+		owner.Heir.AcceptsDescent, owner.Heir.AcceptsLoss = accepts >= acceptsDescent, accepts == acceptsLoss
 		return owner
 	}, o.ServerNow().Add(-o.age))
 	for _, a := range all {
@@ -238,92 +242,38 @@ func (o *archiveOptions) readNamespace(ctx context.Context, client dynamic.Inter
 	return archives.Owner{NamespaceCreated: found.GetCreationTimestamp().Time}
 }
 
-// listCommand returns the command that lists the archives with the reasons to keep them.
-func (o *archivePruneOptions) listCommand() advice.Command {
-	list := advice.Plugin("archive list -o wide")
-	if o.InNamespace == "" {
-		return list.With("-A")
-	}
-	return list.In(o.InNamespace)
-}
-
-// printKept says why archives are kept. prune may handle a fleet, and so prints one line for each reason.
-func (o *archivePruneOptions) printKept(w io.Writer, kept []model.Archive) {
-	byReason := map[string][]model.Archive{}
-	for _, a := range kept {
-		if o.acceptsDescent {
-			o.PrintMessage(w, fmt.Sprintf("keeps %s of %s: %s", a.Name, a.Member, a.KeptBecause))
-		} else {
-			byReason[a.KeptBecause] = append(byReason[a.KeptBecause], a)
-		}
-	}
-	for _, why := range slices.Sorted(maps.Keys(byReason)) {
-		first := byReason[why][0]
-		o.PrintMessage(w, fmt.Sprintf("keeps %s: %s (first: %s of %s -n %s)",
-			describeArchives(byReason[why]), why, first.Name, first.Cluster.Argument(), first.Cluster.Namespace))
-	}
-	if len(byReason) > 0 {
-		o.PrintMessage(o.ErrOut, fmt.Sprintf("note: '%s' shows why each archive is kept.", o.listCommand()))
-	}
-	if len(kept) > 0 {
-		o.PrintMessage(o.ErrOut, "note: If you no longer need the data of a kept archive, pass its name to 'archive delete'.")
-	}
-}
-
-// adviseDelete prints a command for each cluster of the archives that delete would select and prune keeps.
-func (o *archivePruneOptions) adviseDelete(more []model.Archive) {
-	for len(more) > 0 {
-		cluster := more[0].Cluster
-		isOfCluster := func(a model.Archive) bool { return a.Cluster == cluster }
-		others := slices.DeleteFunc(slices.Clone(more), isOfCluster)
-		command := advice.Plugin("archive delete").For(cluster).With("--older-than", o.olderThan).With("--dry-run")
-		o.PrintMessage(o.ErrOut, fmt.Sprintf("note: The records of later tasks show that the cluster has the data of %s. To see what you can delete, run %s",
-			plural.Of(len(more)-len(others), "kept archive"), command.Quoted()))
-		more = others
-	}
-}
-
-func describeArchives(all []model.Archive) string {
-	var size int64
-	for _, a := range all {
-		size += a.Size
-	}
-	return strings.TrimSuffix(plural.Of(len(all), "archive")+" of "+printer.Bytes(size), " of 0")
-}
-
 func (o *archivePruneOptions) run(ctx context.Context) error {
 	all, ownerOf, err := o.read(ctx)
 	if err != nil {
 		return err
 	}
-	due, kept := o.split(all, ownerOf, o.acceptsDescent)
+	due, kept := o.split(all, ownerOf, o.accepts)
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
+	lossless, _ := o.split(all, ownerOf, min(o.accepts, acceptsDescent))
+	givenUp := without(due, lossless)
 	list := o.ErrOut
 	if o.dryRun != kubeapi.DryRunNone {
 		list = o.Out
 	}
-	if len(due) > 0 {
-		if err := printer.WriteArchives(list, due, o.ServerNow(), false, printer.StatusOptions{Namespaces: o.InNamespace == ""}); err != nil {
-			return err
-		}
+	if err := o.printDue(list, without(due, givenUp), givenUp); err != nil {
+		return err
 	}
 	o.printKept(list, kept)
-	if !o.acceptsDescent {
-		if o.dryRun == kubeapi.DryRunNone { // The advice must not rely on the records of archives that this run deletes.
-			all = kept
-		}
-		more, _ := o.split(all, ownerOf, true)
-		o.adviseDelete(slices.DeleteFunc(more, func(a model.Archive) bool { return slices.Contains(due, a) }))
+	if o.dryRun == kubeapi.DryRunNone { // The advice must not rely on the records of archives that this run deletes.
+		all = kept
 	}
+	o.adviseForKept(all, due, ownerOf)
 	if o.volumesUnlisted && len(due) == 0 {
 		return errors.New("nothing was pruned, because PersistentVolumes cannot be listed. Have an administrator run the command")
 	}
 	o.warnOfNFS(due...)
 	if len(due) > 0 {
 		risk := "note: Only etcd's data is known to be kept elsewhere."
-		if o.deletedNamespaces {
+		if len(givenUp) > 0 {
+			risk = "warning: The writes that a restore has given up are lost permanently."
+		} else if o.deletedNamespaces {
 			risk = "warning: The archives of a deleted namespace may be the last copies of etcd's data."
 		}
 		o.PrintMessage(o.ErrOut, risk+" Other files on these volumes, such as snapshots, are deleted with them.")
@@ -339,10 +289,8 @@ func (o *archivePruneOptions) run(ctx context.Context) error {
 		if all, ownerOf, err = o.read(ctx); err != nil {
 			return err
 		}
-		still, _ := o.split(all, ownerOf, o.acceptsDescent)
-		due = slices.DeleteFunc(still, func(a model.Archive) bool {
-			return !slices.ContainsFunc(due, func(b model.Archive) bool { return a.UID == b.UID })
-		})
+		still, _ := o.split(all, ownerOf, o.accepts)
+		due = without(still, without(still, due))
 	}
 	return o.delete(ctx, due)
 }
@@ -373,4 +321,13 @@ func (o *archivePruneOptions) delete(ctx context.Context, due []model.Archive) e
 		return cmp.Or(ctx.Err(), fmt.Errorf("%s could not be deleted; see the warnings", plural.Of(len(due)-len(deleted), "archive")))
 	}
 	return nil
+}
+
+// without returns the archives of all that are not among the others.
+func without(all, others []model.Archive) []model.Archive {
+	isOther := map[string]bool{}
+	for _, a := range others {
+		isOther[a.Name+"/"+a.UID] = true
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(a model.Archive) bool { return isOther[a.Name+"/"+a.UID] })
 }

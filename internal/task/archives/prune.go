@@ -35,12 +35,7 @@ func (o *Owner) Found(r *health.Report) {
 
 // ExplainKept sets KeptBecause of each archive that pruning keeps. Archives that are newer than before are too young.
 func ExplainKept(all []model.Archive, ownerOf func(model.Archive) Owner, before time.Time) {
-	volumes, isLink := map[string]model.Archive{}, map[string]bool{}
-	for _, a := range all {
-		if !a.Snapshot {
-			volumes[a.Name] = a
-		}
-	}
+	volumes, isLink := indexVolumes(all), map[string]bool{}
 	for i, a := range all {
 		if a.State != model.ArchiveDeleting {
 			all[i].KeptBecause = Keep(a, volumes, ownerOf(a), before)
@@ -82,19 +77,13 @@ func hasOlderKeptArchive(all []model.Archive, source model.Archive) bool {
 // deleted together with its namespace. Health alone is not enough, because a cluster that has restarted without data is healthy and has the
 // same IDs.
 func Keep(a model.Archive, volumes map[string]model.Archive, owner Owner, before time.Time) string {
+	if why := keepForItself(a, before); why != "" {
+		return why
+	}
+	// The user needs time to notice that a restore was wrong, however old the archive is.
+	isRecentLoss := owner.Heir.AcceptsLoss && safety.FindGivenUp(a, volumes).At.After(before)
+	owner.Heir.AcceptsLoss = owner.Heir.AcceptsLoss && !isRecentLoss
 	switch {
-	case a.Time.IsZero():
-		return "the age is unknown"
-	case a.Time.After(before):
-		return "too young"
-	case a.NeededBy != "":
-		return "an unfinished task names the archive"
-	case a.IsUnread():
-		return "you may not read the volume; have an administrator run this command"
-	case a.State == model.ArchiveInUse:
-		return "a PVC uses the volume"
-	case Deletable(a) != nil:
-		return "the archive needs a manual step, which 'archive delete' names"
 	case owner.Verdict == "" && owner.NamespaceGone:
 		owner.Heir.Gone = true
 	case owner.Verdict == "":
@@ -109,8 +98,57 @@ func Keep(a model.Archive, volumes map[string]model.Archive, owner Owner, before
 	case owner.NamespaceCreated.After(a.Time):
 		return "the namespace was created again, so the cluster may not have the data"
 	}
-	if objection := safety.PruneArchive(a, volumes, owner.Heir); objection != nil {
-		return objection.Message
+	objection := safety.PruneArchive(a, volumes, owner.Heir)
+	switch {
+	case objection == nil:
+		return ""
+	case isRecentLoss:
+		return "a restore has given up the data too recently"
+	}
+	return objection.Message
+}
+
+// keepForItself returns a reason to keep an archive that does not depend on the cluster, or an empty string.
+func keepForItself(a model.Archive, before time.Time) string {
+	switch {
+	case a.Time.IsZero():
+		return "the age is unknown"
+	case a.Time.After(before):
+		return "too young"
+	case a.NeededBy != "":
+		return "an unfinished task names the archive"
+	case a.IsUnread():
+		return "you may not read the volume; have an administrator run this command"
+	case a.State == model.ArchiveInUse:
+		return "a PVC uses the volume"
+	case Deletable(a) != nil:
+		return "the archive needs a manual step, which 'archive delete' names"
 	}
 	return ""
+}
+
+// ListOrphans returns the old archives that were given up for a restored cluster which has since been deleted or has got other data. Only the
+// user knows whether that was intended, so these archives are deleted only by name.
+func ListOrphans(all []model.Archive, ownerOf func(model.Archive) Owner, before time.Time) []model.Archive {
+	volumes := indexVolumes(all)
+	return slices.DeleteFunc(slices.Clone(all), func(a model.Archive) bool {
+		g, owner := safety.FindGivenUp(a, volumes), ownerOf(a)
+		isDue := !g.At.IsZero() && !g.At.After(before) && a.State != model.ArchiveDeleting && keepForItself(a, before) == ""
+		isGone := owner.Verdict == "" || owner.NamespaceCreated.After(a.Time)
+		// A cluster without quorum may need the archive next.
+		serves := owner.Verdict == verdict.Healthy || owner.Verdict == verdict.Degraded
+		hasOtherData := serves && owner.Heir.ClusterID != "" && owner.Heir.CheckRestoredData(g) != nil
+		return !isDue || owner.Busy || (!isGone && !hasOtherData)
+	})
+}
+
+// indexVolumes returns the archived volumes by name.
+func indexVolumes(all []model.Archive) map[string]model.Archive {
+	volumes := map[string]model.Archive{}
+	for _, a := range all {
+		if !a.Snapshot {
+			volumes[a.Name] = a
+		}
+	}
+	return volumes
 }
