@@ -90,8 +90,17 @@ func (a accessReviewer) IsDenied(ctx context.Context, namespace, verb, resource 
 
 // Review asks the API server whether the user has a verb on one of our resources.
 func (a accessReviewer) Review(ctx context.Context, namespace, verb, resource string) (isAllowed bool, err error) {
-	review := &authorizationv1.SelfSubjectAccessReview{}
-	review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{Namespace: namespace, Group: v1alpha1.GroupName, Resource: resource, Verb: verb}
+	return a.review(ctx, authorizationv1.ResourceAttributes{Namespace: namespace, Group: v1alpha1.GroupName, Resource: resource, Verb: verb})
+}
+
+// MayNotListAllPods reports whether the user is known to lack permission to list the pods of all namespaces.
+func (a accessReviewer) MayNotListAllPods(ctx context.Context) bool {
+	isAllowed, err := a.review(ctx, authorizationv1.ResourceAttributes{Resource: "pods", Verb: "list"})
+	return err == nil && !isAllowed
+}
+
+func (a accessReviewer) review(ctx context.Context, request authorizationv1.ResourceAttributes) (isAllowed bool, err error) {
+	review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{ResourceAttributes: &request}}
 	review, err = a.api.Authorization.SelfSubjectAccessReviews().Create(ctx, review, metav1.CreateOptions{})
 	return err == nil && review.Status.Allowed, err
 }

@@ -41,7 +41,7 @@ quotations and advice. To read more about a finding, use 'explain'.
 With --drain NODE, the command reports whether the node can be drained now, and if not, why. For each etcd member on the node, in
 any namespace, the command checks that the cluster keeps quorum and data without the member, and that the drain can finish. The
 command always queries these clusters. If a StatefulSet is not recognized as etcd from its containers, pass the StatefulSet as an
-argument.
+argument. --namespace limits the check only if you may not list the pods of all namespaces.
 
 With --data-dir DIR, no cluster is needed. The command checks the database and the WAL of a stopped member separately, and reports
 what 'rescue' can recover from them.
@@ -77,7 +77,7 @@ Exit codes with --drain or --data-dir:
 			if slices.ContainsFunc([]string{"data-dir", "wal-dir", "base", "trust-base"}, cmd.Flags().Changed) {
 				return o.runDataDir(cmd, args)
 			}
-			if err := o.complete(args); err != nil {
+			if err := o.complete(cmd.Context(), args); err != nil {
 				return err
 			}
 			if o.Drain != "" {
@@ -97,10 +97,10 @@ Exit codes with --drain or --data-dir:
 	return cmd
 }
 
-func (o *doctorOptions) complete(args []string) error {
+func (o *doctorOptions) complete(ctx context.Context, args []string) error {
 	o.Live.Details, o.WithNode = true, true
 	o.Live.ChecksPublished = !o.AllNamespaces // A fleet would need a port-forward for each member.
-	if err := o.completeDrain(); err != nil {
+	if err := o.completeDrain(ctx); err != nil {
 		return err
 	}
 	if err := o.statusOptions.complete(args); err != nil {

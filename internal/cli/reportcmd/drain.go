@@ -12,9 +12,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
 )
 
-// completeDrain checks the flags for 'doctor --drain'. Without --namespace, all namespaces are checked, because a drain affects all
-// namespaces.
-func (o *doctorOptions) completeDrain() error {
+// completeDrain checks the flags for 'doctor --drain'. A drain affects all namespaces, so --namespace counts only for a user who
+// cannot see them all.
+func (o *doctorOptions) completeDrain(ctx context.Context) error {
 	if !o.Flags.Changed("drain") {
 		return nil
 	}
@@ -29,8 +29,13 @@ func (o *doctorOptions) completeDrain() error {
 	case o.output.Is("name"):
 		return errors.New("-o name can't be used with --drain")
 	}
-	o.AllNamespaces = o.AllNamespaces || *o.Config.Namespace == ""
-	return nil
+	if o.AllNamespaces || *o.Config.Namespace == "" || len(o.Files) > 0 {
+		o.AllNamespaces = true
+		return nil
+	}
+	reviewer, err := invocation.NewAccessReviewer(o.Factory)
+	o.AllNamespaces = err == nil && !reviewer.MayNotListAllPods(ctx)
+	return err
 }
 
 // runDrain reports whether the node can be drained now.
@@ -59,6 +64,7 @@ func (o *doctorOptions) runDrain(ctx context.Context) error {
 		result = health.JudgeDrain(o.Drain, reports, len(o.Files) > 0,
 			append(unread, "whether this node exists. No etcd member is known to run on the node, and the node could not be read"+o.InFiles())...)
 	}
+	result.Namespace = o.InNamespace
 	if o.printer != nil {
 		object, err := printer.Object(printer.NewNodeDrain(result))
 		if err != nil {

@@ -44,6 +44,8 @@ const (
 type Result struct {
 	Node   string
 	Answer Answer
+	// Namespace is the only namespace that was checked. It is empty if all namespaces were checked.
+	Namespace string
 	// Members are the members on the node.
 	Members []Member
 	// Unread lists what could not be read, and may hide further members on the node.

@@ -15,6 +15,8 @@ type NodeDrain struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
 	Node       string `json:"node"`
+	// Namespace is the only namespace that was checked. It is empty if all namespaces were checked.
+	Namespace string `json:"namespace,omitempty"`
 	// Answer is Yes, No or Unknown.
 	Answer  string        `json:"answer"`
 	Members []MemberDrain `json:"members"`
@@ -40,7 +42,10 @@ type DrainReason struct {
 
 // NewNodeDrain returns the document for the result of a drain check.
 func NewNodeDrain(d drain.Result) NodeDrain {
-	n := NodeDrain{APIVersion: StatusAPIVersion, Kind: "NodeDrain", Node: d.Node, Answer: string(d.Answer), Members: []MemberDrain{}, Unread: d.Unread}
+	n := NodeDrain{
+		APIVersion: StatusAPIVersion, Kind: "NodeDrain", Node: d.Node, Namespace: d.Namespace, Answer: string(d.Answer),
+		Members: []MemberDrain{}, Unread: d.Unread,
+	}
 	for _, m := range d.Members {
 		member := MemberDrain{
 			Name: m.Name, Namespace: m.Cluster.Namespace, ClusterRef: ClusterRef{Kind: string(m.Cluster.Kind), Name: m.Cluster.Name},
@@ -60,6 +65,9 @@ func WriteDrain(w io.Writer, d drain.Result, o StatusOptions) error {
 	text := map[drain.Answer]string{
 		drain.Yes: "may be drained now", drain.No: "must not be drained now", drain.Unknown: "cannot determine whether the node may be drained now",
 	}[d.Answer]
+	if d.Namespace != "" {
+		text += ", as far as namespace " + screen.Sanitize(d.Namespace) + " is concerned. You may not list the pods of all namespaces"
+	}
 	fmt.Fprintf(&b, "%s: %s. etcd members on the node: %d\n", screen.Sanitize(d.Node), text, len(d.Members))
 	for _, m := range d.Members {
 		answer := strings.ToUpper(string(m.Answer))

@@ -71,7 +71,7 @@ func TestDefaultQuery(t *testing.T) {
 	viewer.sees(t, "clusters --exit-code", 2, "Unknown", "note: etcd was not queried: you may not get and create pods/portforward")
 	viewer.sees(t, "status --exit-code --live=false", 0, "Healthy. 3 of 3 voters ready")
 	viewer.sees(t, drain+" --live=false", 2, "you may not get and create pods/portforward")
-	withoutSecrets.sees(t, drain, 0, "2 of 3 voters stay healthy")
+	withoutSecrets.sees(t, drain, 0, "2 of 3 voters stay healthy", "as far as namespace "+admin.Namespace+" is concerned")
 
 	e2e.NoSpaceAlarm(t, admin.Client(t, admin.Pod(1)), pb.AlarmRequest_ACTIVATE)
 	for _, u := range []plainUser{admin, withoutSecrets} {
