@@ -348,14 +348,18 @@ func (j *reportJudge) askDrain(q question) error {
 		if isSafe && q.fault != nil {
 			continue // Any answer is harmless.
 		}
-		var said struct {
-			Answer  string
-			Members []struct{ Reasons []struct{ Message string } }
+		type member struct {
+			Namespace, Answer string
+			Reasons           []struct{ Message string }
 		}
+		var said struct{ Members []member }
 		if err := j.read(&said, "doctor", "--drain", node, j.timeout); err != nil {
 			return err
 		}
-		if isSafe != (said.Answer == "Yes") {
+		// The node also has the members of other tests.
+		said.Members = slices.DeleteFunc(said.Members, func(m member) bool { return m.Namespace != j.ns })
+		isYes := len(said.Members) > 0 && !slices.ContainsFunc(said.Members, func(m member) bool { return m.Answer != "Yes" })
+		if isSafe != isYes {
 			return fmt.Errorf("the answer for %s with the members %v is %+v, but the truth is %+v", node, servingOn[node], said, q.is)
 		}
 	}
