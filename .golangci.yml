@@ -93,7 +93,7 @@ linters:
       - linters: [kubeapilinter]
         text: 'nobools: .*(Volume\.ReadOnly|EtcdMemberTaskSpec\.(AllowDowntime|CompareFirst|Finish|Force)|RollVolumes\.(Renew|KeepTemplate)|TaskWorkload\.(KeepTemplate|Partial)|Defragment\.Disarm|Upgrade\.SameRepository|Replace\.(Fenced|AllowDataLoss)|RestoreChoice\.(Requested|Recommended|AllowDataLoss)|RestoreArchive\.(VolumeSnapshot|Final|Pending)|RestoreEnds\.Pending|RestoreData\.(Empty|Stopped|Removed|Learner|Alarmed|Served|V2Keys|Superseded|Inconsistent|WithoutLog)|Restore\.(CompareBackup|NewCluster|ReadOlderArchives|VerifyOnly|Rehearse|ScheduledClaim|AllowDataLoss|FromBackup|ScaledToZero|HasArchives))'
       - linters: [kubeapilinter]
-        text: 'nobools: .*(RestoreSnapshot\.Newest|RestoreRehearsal\.EmptyDir|RestoreData\.AuthEnabled)'
+        text: 'nobools: .*(RestoreSnapshot\.Newest|RestoreRehearsal\.EmptyDir|RestoreData\.AuthEnabled|EtcdMemberTaskStatus\.NeedsPerson)'
       # What the observer has concluded is marked, or it is not.
       - linters: [kubeapilinter]
         text: 'nobools: .*(\.Reconstructed|Observation\.StateUnconfirmed|Restoration\.Writes(MayBe)?Lost)'
@@ -117,7 +117,7 @@ linters:
         text: 'optionalfields: .*(EtcdMember|EtcdMemberTask)\.Status (has a valid zero value|should have the omitempty tag)'
       # A time is a string in JSON, and omitzero leaves its zero out. The analyzer takes it for an object.
       - linters: [kubeapilinter]
-        text: '(requiredfields|nonpointerstructs): .*(Transition\.TransitionTime|TaskStep\.RecordedAt|TaskComparison\.ComparedAt|Verification\.VerifiedAt|MemberActionPolicy\.ConfirmedAt|FinishedRoll\.FinishedAt)'
+        text: '(requiredfields|nonpointerstructs): .*(Transition\.TransitionTime|TaskStep\.RecordedAt|TaskComparison\.ComparedAt|Verification\.VerifiedAt|MemberActionPolicy\.ConfirmedAt|FinishedRoll\.FinishedAt|EarlierRestore\.StartedAt)'
       # It is stored in an annotation, which has no schema.
       - linters: [kubeapilinter]
         text: '(maxlength|requiredfields|optionalfields): .*ArchiveRecord\.'

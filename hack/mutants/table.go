@@ -13,7 +13,7 @@ import (
 
 const (
 	// rules is the number of safety rules, which are numbered from 1.
-	rules = 27
+	rules = 29
 	// mutantsPerRule is the least number of mutants that each rule must have.
 	mutantsPerRule = 3
 )

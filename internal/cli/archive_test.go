@@ -188,7 +188,7 @@ func TestPruneOnRecord(t *testing.T) {
 	says("archive delete main --older-than=1d --dry-run", 0, "\nrolled ", "freed 4 archives (dry run)",
 		"keeps left-out of main-0: this volume may have writes that were not restored", "keeps before of", "keeps namesake of", "keeps shared of")
 	says("archive delete main --older-than=1d --dry-run", 0, "given up the data of 1 kept archive", "--older-than 1d --allow-data-loss --dry-run")
-	says("archive delete main --older-than=1d --dry-run --allow-data-loss", 0, "freed 5 archives", "exist nowhere else:\nNAME ", "\nwrecked ",
+	says("archive delete main --older-than=1d --dry-run --allow-data-loss", 0, "freed 5 archives", "exist nowhere else:\nARCHIVE ", "\nwrecked ",
 		"lost permanently", "keeps left-out of main-0: the cluster has a lower revision", "archive delete left-out -n ns")
 	says("archive delete main --older-than=100y --dry-run", 0, "freed 0 archives", "keeps rolled of main-0: too young")
 	says("archive delete main --older-than=1d", invocation.ExitError, "delete 4 archives permanently", "confirm with --yes")

@@ -125,11 +125,12 @@ func TestReleaseNames(t *testing.T) {
 	}
 	workflow := read(t, ".github/workflows/release.yaml")
 	for _, want := range []string{
-		"for image in agent controller;", `"dist/images/$image" "$PACKAGES/$image:`,
+		"for image in agent controller plugin;", `"dist/images/$image" "$PACKAGES/$image:`,
 		"subject-name: ${{ env.PACKAGES }}/agent", "subject-name: ${{ env.PACKAGES }}/controller",
+		"subject-name: ${{ env.PACKAGES }}/plugin",
 	} {
 		if !strings.Contains(workflow, want) {
-			t.Errorf("the workflow does not push and attest both images, because it lacks %s", want)
+			t.Errorf("the workflow does not push and attest all images, because it lacks %s", want)
 		}
 	}
 	if strings.Contains(workflow, "ghcr.io/etcdmember") {

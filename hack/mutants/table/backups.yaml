@@ -14,7 +14,7 @@ mutants:
   new: 'false'
   tests:
   - {package: ./internal/safety/backups, run: '^TestFindDelays$'}
-- rule: 27
+- rule: 28
   description: a rehearsal passes although the snapshot has failed its verification
   file: internal/restore/decide/phase_checking_backup.go
   old: 'fault = v.Snapshot.Fault'

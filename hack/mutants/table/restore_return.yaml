@@ -42,14 +42,14 @@ mutants:
   new: 'm.Pod.Hooks; true {'
   tests:
   - {package: ./internal/task/executor, run: '^TestReturnKeepsServing$'}
-- rule: 12
+- rule: 28
   description: a restore succeeds although no pod is ready
   file: internal/restore/decide/phase_verifying.go
   old: 'return requireReadyPod(v, done)'
   new: 'return done'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreNeedsReadyPod$'}
-- rule: 12
+- rule: 28
   description: a start succeeds although no pod is ready
   file: internal/restore/decide/phase_restarting.go
   old: 'requireReadyPod(v, done))'

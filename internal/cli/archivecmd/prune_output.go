@@ -72,7 +72,7 @@ func (o *archivePruneOptions) adviseForKept(all, due []model.Archive, ownerOf ow
 			for _, a := range orphans {
 				byName = byName.With("", a.Name)
 			}
-			o.PrintMessage(o.ErrOut, fmt.Sprintf("note: A restore has given up %s, but the restored data no longer exists. "+
+			o.PrintMessage(o.ErrOut, fmt.Sprintf("note: A restore has given up %s, but the cluster may no longer have the restored data. "+
 				"If you do not need the earlier data either, run %s", plural.Of(len(orphans), "kept archive"), byName.In(orphans[0].Cluster.Namespace).Quoted()))
 		}
 		return

@@ -65,7 +65,9 @@ func (d *disaster) startWith(v restore.View, script startScript) (decision.Decis
 	for i := range v.Data {
 		if data := &v.Data[i]; data.State == v1alpha1.RestoreDataSound {
 			data.Hashes = []v1alpha1.RestoreHash{{Revision: data.Revision, Hash: fmt.Sprint(data.Revision - d.base())}}
-			v.Live[data.Member] = restore.Live{Answers: true, Serves: true, ClusterID: "ca", Revision: d.base() + script.revision + script.writes, AppliedIndex: index}
+			v.Live[data.Member] = restore.Live{
+				Answers: true, Serves: true, Ready: true, ClusterID: "ca", Revision: d.base() + script.revision + script.writes, AppliedIndex: index,
+			}
 		}
 	}
 	next := decide.Next(&v)

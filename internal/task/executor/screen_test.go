@@ -77,7 +77,7 @@ func TestRestoreLeavesClientsToUser(t *testing.T) {
 	s := newRestoreSim(t)
 	s.finish(s.executor())
 	page := taskview.Result(reworded(s.task), advice.Command{}, taskview.Options{Now: s.clock})
-	if _, left, _ := strings.Cut(page, "Left for you:"); !strings.Contains(left, "API servers") {
+	if _, left, _ := strings.Cut(page, "Left for you:"); !strings.Contains(left, "Restart all clients") {
 		t.Errorf("the restart of the clients is not left for the user:\n%s", page)
 	}
 }

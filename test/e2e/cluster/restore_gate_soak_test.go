@@ -6,6 +6,7 @@ import (
 	"context"
 	"strings"
 	"testing"
+	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
@@ -44,7 +45,9 @@ func TestJourneyForkOfFive(t *testing.T) {
 	}
 	j.put("common")
 	cutOff := []*lab.Fault{j.Lab.Partition(t, j.Namespace, pods[0]), j.Lab.Partition(t, j.Namespace, pods[1])}
+	time.Sleep(8 * time.Second) // An open connection would deliver the next entries when the partition ends.
 	j.put("bypassed", pods[2])
+	j.put("bypassed too", pods[2]) // Only a later entry makes the WAL record that the earlier one is committed.
 	j.Lab.Crash(t, j.Namespace, pods[2], j.Container)
 	j.loseVolumes(pods[3], pods[4])
 	for _, pod := range pods[3:] {
