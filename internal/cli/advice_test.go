@@ -93,7 +93,7 @@ var obstacles = map[string]func(*model.Cluster){
 // removedFirst are the words with which advice has a person remove the reason of a refusal before the command.
 var removedFirst = map[string]string{
 	v1alpha1.TaskReasonPreStopHook: "preStop hook", v1alpha1.TaskReasonTwoMembers: "add a third member", v1alpha1.TaskReasonOtherTask: "wait for task ",
-	v1alpha1.TaskReasonNoStatefulSet: "bring the StatefulSet back", v1alpha1.TaskReasonTwoDisruptionBudgets: "only one PodDisruptionBudget selects the pods",
+	v1alpha1.TaskReasonNoStatefulSet: "bring the StatefulSet back", v1alpha1.TaskReasonTwoDisruptionBudgets: "one PDB select",
 }
 
 // TestAdviceIsNotRefused gives each of our commands that doctor advises, for any dump with any obstacle, to the parser and the planner.

@@ -87,6 +87,17 @@ func IsLoginUnanswered(err error) bool {
 	return ok && errors.Is(login.Cause, errLoginUnanswered)
 }
 
+// IsLoginRejected reports whether etcd has rejected the user's name or password.
+func IsLoginRejected(err error) bool {
+	login, ok := errors.AsType[*LoginError](err)
+	return ok && errors.Is(login.Cause, errLoginRejected)
+}
+
+// IsLoggedIn reports whether the member has accepted a login of the client's session.
+func (c *Client) IsLoggedIn() bool {
+	return c.session != nil && c.session.updateLogin(c.endpoint, nil).token != ""
+}
+
 // NeedsLogin reports whether the member has denied a call, such as LinearizableRead, for lack of a user. Authentication is then enabled,
 // and no certificate names a user.
 func (c *Client) NeedsLogin() bool { return c.needsLogin.Load() }
@@ -161,6 +172,7 @@ func (c *Client) renewToken(ctx context.Context, old string) (string, error) {
 
 var (
 	errLoginUnanswered = errors.New("a login needs a quorum, and no quorum confirmed the login in time")
+	errLoginRejected   = errors.New("etcd does not accept")
 	errLearnerLogin    = errors.New("a learner does not accept logins, and no voter is known to accept them")
 )
 
@@ -180,7 +192,7 @@ func (c *Client) logIn(ctx context.Context) (token string, lasting bool, err err
 	case err == nil, isEtcdError(err, rpctypes.ErrGRPCAuthNotEnabled):
 		return token, false, nil
 	case isEtcdError(err, rpctypes.ErrGRPCAuthFailed):
-		return "", true, fmt.Errorf("etcd does not accept user %q with the password from %s", user.Name, cmp.Or(user.From, "the caller"))
+		return "", true, fmt.Errorf("%w user %q with the password from %s", errLoginRejected, user.Name, cmp.Or(user.From, "the caller"))
 	case IsNotAnswering(err), IsNoLeader(err), isEtcdError(err, rpctypes.ErrGRPCTimeout):
 		return "", false, errLoginUnanswered
 	case errors.Is(err, errLearnerLogin):

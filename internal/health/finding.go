@@ -31,6 +31,7 @@ type Finding struct {
 	cause, brief          string
 	rank                  finding.Rank
 	isConsequence, isNext bool
+	isAboutTask           bool
 	// quotations is a pointer, so that Finding is comparable. It is nil if the message quotes nothing.
 	quotations *[]diagnosis.Quotation
 }
@@ -39,6 +40,7 @@ type Finding struct {
 func renderFinding(f finding.Finding, route advice.Route) Finding {
 	rendered := Finding{Code: f.Code, Severity: f.Severity, Subject: f.Subject, Message: f.Message, cause: f.Cause, brief: f.Brief, rank: f.Rank}
 	rendered.isConsequence, rendered.isNext = f.IsConsequence, f.IsNext
+	rendered.isAboutTask = f.Task != "" || f.IsLeftToTask
 	if len(f.Quotations) > 0 {
 		rendered.quotations = &f.Quotations
 	}
@@ -61,6 +63,12 @@ func (f Finding) IsConsequence() bool { return f.isConsequence }
 // IsNext reports whether the finding's advice is the first to follow. A report has at most one such finding. The advice of the other
 // findings may have to wait, whatever their order.
 func (f Finding) IsNext() bool { return f.isNext }
+
+// IsAboutTask reports whether the finding is about a task, or about a state that the task will end.
+func (f Finding) IsAboutTask() bool { return f.isAboutTask }
+
+// Describe returns the message after its subject.
+func (f Finding) Describe() string { return strings.TrimPrefix(f.Subject+": "+f.Message, ": ") }
 
 // Parts splits the message into the cause, the state and any quotations. Parts that the message lacks are omitted.
 func (f Finding) Parts() []string {

@@ -22,7 +22,8 @@ func worseThan(less, more health.Report) string {
 			return fmt.Sprintf("%s is no longer named\nbefore: %s\nafter: %s", cause, less.Message, more.Message)
 		}
 	}
-	if less.Quorum.State == tally.QuorumIsUnknown && more.Quorum.State != less.Quorum.State {
+	isSettled := less.Quorum.State == tally.QuorumIsUnknown || more.Quorum.Voters > less.Quorum.Voters
+	if isSettled && more.Quorum.State != less.Quorum.State {
 		return "" // the cure depends on what has been settled
 	}
 	for _, effect := range []advice.Effect{advice.ChangesPods, advice.DiscardsData, advice.StartsCluster} {
@@ -46,7 +47,7 @@ func withEtcdMembers(in input) (bool, string) {
 		in.Cluster = shifted(in.Cluster, 0)
 		for i := range in.Members {
 			m, ready, state := &in.Members[i], model.Condition{Status: down[0], Reason: v1alpha1.ReadyReasonNotAnswering}, down[1]
-			if p := m.PodState.Value; p.Etcd.Ready && p.Ready == p.ContainersReady || p.Etcd.Ready && p.Gate != "" {
+			if p := m.PodState.Value; p.Etcd.Ready && (p.Ready == p.ContainersReady || p.Gate != "") && (p.Etcd.Probed || !endsInElection(m.Logs)) {
 				ready, state = model.Condition{Status: "True"}, "Started"
 			}
 			m.HasEtcdMember, m.Published = true, model.Known(present, model.SourceObserver, present)
@@ -57,6 +58,15 @@ func withEtcdMembers(in input) (bool, string) {
 		}
 	}
 	return true, ""
+}
+
+var election = regexp.MustCompile(`starting a new election|publish error|failed to publish|health check for peer|prober detected`)
+
+// endsInElection reports whether an observer would find no leader, whatever the pod shows.
+func endsInElection(all []model.Log) bool {
+	return slices.ContainsFunc(all, func(l model.Log) bool {
+		return !l.Previous && len(l.Entries) > 0 && election.MatchString(l.Entries[len(l.Entries)-1].Text)
+	})
 }
 
 // healthyLog has what sound members log, warnings included.

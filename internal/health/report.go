@@ -39,6 +39,8 @@ type Report struct {
 	// then stops without a task.
 	StartsPods    bool
 	StoppedByHand []string
+	// BlamesPassword is true if a finding says that the password is wrong.
+	BlamesPassword bool
 	// At is the time against which ages were measured.
 	At time.Time
 
@@ -55,6 +57,22 @@ func (r Report) Line(room int) string {
 		return r.Message // The cluster is hibernated, or has no members.
 	}
 	return r.headline.Line(room, r.Leader)
+}
+
+// Next returns the finding whose advice is the first to follow.
+func (r Report) Next() (_ Finding, found bool) {
+	if i := slices.IndexFunc(r.Findings, Finding.IsNext); i >= 0 {
+		return r.Findings[i], true
+	}
+	return Finding{}, false
+}
+
+// NextTask returns the task that the next step starts. It returns the zero value if that step is no task that can be planned.
+func (r Report) NextTask() advice.Task {
+	if next, found := r.Next(); found && next.Steps != nil {
+		return next.Steps.FirstTask()
+	}
+	return advice.Task{}
 }
 
 // MemberReport is the result of evaluating one member.
@@ -100,6 +118,7 @@ func (p *pipeline) buildReport(s verdict.Summary) Report {
 	for _, f := range p.findings {
 		r.Findings = append(r.Findings, renderFinding(f, r.route))
 		r.StartsPods, r.StoppedByHand = r.StartsPods || f.StartsPods, append(r.StoppedByHand, f.StoppedByHand...)
+		r.BlamesPassword = r.BlamesPassword || f.IsAboutPassword
 	}
 	return r
 }

@@ -52,6 +52,15 @@ func (s Settings) InitialClusterState() string {
 	return ""
 }
 
+// GeneratesCertificates reports whether etcd creates its own certificates, which are in the directory fixtures of the data directory.
+func (s Settings) GeneratesCertificates() bool {
+	isOn := func(flag string) bool {
+		on, _ := strconv.ParseBool(s.Flags.Get(flag))
+		return on
+	}
+	return isOn("peer-auto-tls") || isOn("auto-tls")
+}
+
 // Bootstrap returns the token and the ID with which a member without data starts a cluster. Both are empty unless the initial cluster state is
 // new, and the token can be read. The ID is also empty if a setting that the pod does not show may change the ID.
 func (s Settings) Bootstrap() (token, memberID string) {

@@ -198,6 +198,8 @@ type MemberTask struct {
 	FailedMember string
 	// Stalled explains why the task missed the progress deadline, and is empty if the task is not stalled.
 	Stalled string
+	// NeedsPerson is true if the task waits for something that does not end without a person.
+	NeedsPerson bool `json:",omitempty"`
 	// Confirmed is true if the user has allowed the task to finish. A restore changes nothing until then.
 	Confirmed bool `json:",omitempty"`
 	// Abandoned is true for an unconfirmed restore whose command has stopped. Such a task has changed nothing, and cannot continue alone.

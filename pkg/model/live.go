@@ -34,6 +34,8 @@ type Live struct {
 	LoginUnanswered bool
 	// NeedsLogin is true if authentication is enabled and no client certificate names a user.
 	NeedsLogin bool
+	// Login is the result of a login with the password in the cluster's Secret. It is empty if no such login was answered.
+	Login LoginResult `json:",omitempty"`
 	// Serves is true if the member served a linearizable read, which requires quorum. ServeErr explains why the read failed. Neither field
 	// is set for a learner, because learners do not serve such reads.
 	Serves   bool
@@ -176,4 +178,25 @@ func (a Access) Secrets() []string {
 // ClientKeys returns the keys under which ClientSecret stores the certificate and the private key.
 func (a Access) ClientKeys() (cert, key string) {
 	return cmp.Or(a.ClientCertKey, "tls.crt"), cmp.Or(a.ClientKeyKey, "tls.key")
+}
+
+// LoginResult says how etcd has answered a login.
+type LoginResult string
+
+const (
+	// LoginAccepted means that the password is right.
+	LoginAccepted LoginResult = "Accepted"
+	// LoginRejected means that the user's name or the password is wrong.
+	LoginRejected LoginResult = "Rejected"
+)
+
+// TestedLogin returns how the members have answered a login with the password in the cluster's Secret. A member that has started empty may
+// have another password, so one accepted login is enough.
+func (c *Cluster) TestedLogin() (result LoginResult) {
+	for _, m := range c.Members {
+		if login := m.Live.Value.Login; login != "" && result != LoginAccepted {
+			result = login
+		}
+	}
+	return result
 }

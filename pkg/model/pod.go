@@ -83,6 +83,10 @@ type Pod struct {
 	Images string `json:",omitempty"`
 	// ClaimMounts are the paths at which any container mounts a PVC, separated by spaces.
 	ClaimMounts string `json:",omitempty"`
+	// MountsNoSecret is true if the etcd container is known to mount no Secret.
+	MountsNoSecret bool `json:",omitempty"`
+	// GeneratesCertificates is true if etcd creates self-signed certificates in its data directory.
+	GeneratesCertificates bool `json:",omitempty"`
 	// NoAgent is true if none of the containers runs the agent.
 	NoAgent bool
 	// EmptyDir is true if etcd's data is on an emptyDir volume, and is therefore lost with the pod.

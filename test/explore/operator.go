@@ -202,6 +202,14 @@ func (o *operator) takeStep(step string) {
 	}
 }
 
+// requirePlan fails if plan refuses an advised task. The cluster may have changed since the screen, so doctor must still advise the task.
+func (o *operator) requirePlan(args []string) {
+	out := o.plugin(o.ctx, append([]string{"plan"}, args...)...)
+	if out.code == refused && strings.Contains(lastStep(o.look()), strings.Join(args, " ")) {
+		o.t.Errorf("plan refuses the advised task %v: %s%s", args, out.stdout, out.stderr)
+	}
+}
+
 // execute runs a printed command, confirms it, and reports whether it has succeeded.
 func (o *operator) execute(command string) bool {
 	var args []string
@@ -216,6 +224,9 @@ func (o *operator) execute(command string) bool {
 	args = args[1:]
 	if at := slices.Index(args, "file="+setName+".db"); at >= 0 {
 		args[at] = "file=" + o.snapshot
+	}
+	if slices.Contains([]string{"replace", "roll-volumes", "roll-pods", "defrag"}, args[0]) {
+		o.requirePlan(args)
 	}
 	switch args[0] {
 	case "replace", "roll-volumes", "roll-pods":

@@ -2924,6 +2924,11 @@ spec:
                 description: message describes the phase in a sentence.
                 maxLength: 2048
                 type: string
+              needsPerson:
+                description: needsPerson is true while the task waits for something
+                  that does not end without a person, such as a member that cannot
+                  start.
+                type: boolean
               observedGeneration:
                 description: observedGeneration is the generation of the spec that
                   the executor last acted on.

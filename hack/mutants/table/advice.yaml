@@ -77,3 +77,24 @@ mutants:
   new: 'case false:'
   tests:
   - {package: ./internal/health, run: '^TestNextStepMendsWhatRepairsNeed$'}
+- rule: 19
+  description: a task is advised although its plan is refused
+  file: internal/health/revise/next.go
+  old: 'r.Task.Verb != "" && i <'
+  new: 'false && i <'
+  tests:
+  - {package: ./internal/health, run: '^TestRefusedTaskIsNotNext$'}
+- rule: 26
+  description: the next step waits for a task that needs a person
+  file: internal/health/facts/tasks.go
+  old: 't.NeedsPerson || '
+  new: ''
+  tests:
+  - {package: ./internal/health, run: '^TestWaitNeedsEvidence$'}
+- rule: 22
+  description: a member is replaced while the revisions of the others differ
+  file: internal/health/revise/conditions.go
+  old: 'isDisputed(f) && f.Severity != finding.Notice'
+  new: 'false'
+  tests:
+  - {package: ./internal/health, run: '^TestDisputedDataIsNotReplaced$'}

@@ -18,6 +18,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // Follower holds the flags for waiting for a task.
@@ -94,6 +95,7 @@ func (o *Follower) Follow(ctx context.Context, f *invocation.Factory, client dyn
 	}
 	defer func() { o.last = w.last }()
 	w.warnings, w.watch.find = o.Warnings, f.FindController
+	w.cause.diagnose = func(ctx context.Context, cluster model.Key) (string, string) { return diagnoseCluster(ctx, f, cluster) }
 	if o.OnGiveUp != nil {
 		w.hint = hintCancels
 	}

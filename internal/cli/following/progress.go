@@ -30,6 +30,7 @@ type TaskProgress struct {
 	// wide prints every step and every wait.
 	wide     bool
 	watch    ControllerWatch
+	cause    causeWatch
 	warnings *ShownWarnings
 	// lastAttended is when a controller was last known to have read the current spec, or when following started.
 	lastAttended time.Time
@@ -72,6 +73,8 @@ func (w *TaskProgress) follow(ctx context.Context, t *v1alpha1.EtcdMemberTask, u
 			w.watch.status = nil // A failed read is no evidence that the controller is down.
 		} else if warning := w.watch.check(ctx, t, w.Now()); warning != "" {
 			w.PrintLine("warning: " + warning)
+		} else if cause := w.cause.check(ctx, t, w.Now()); cause != "" {
+			w.PrintLine("warning: " + cause)
 		}
 		return show()
 	})

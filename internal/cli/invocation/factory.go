@@ -4,6 +4,7 @@ package invocation
 
 import (
 	"fmt"
+	"io"
 	"os"
 	"time"
 
@@ -40,6 +41,13 @@ type Factory struct {
 	Missing *MissingPermissions
 	// Guide answers mistakes on the command line. It is nil unless Main runs the command.
 	Guide func() suggest.Guide
+}
+
+// Quiet returns a factory for a side question. Its warnings and its missing permissions are not reported.
+func (f *Factory) Quiet() *Factory {
+	quiet := &Factory{IOStreams: f.IOStreams, Config: f.Config, Now: f.Now, PKI: f.PKI, DefaultKubeconfig: f.DefaultKubeconfig}
+	quiet.ErrOut = io.Discard
+	return quiet
 }
 
 // RESTConfig returns the configuration for reaching the cluster.

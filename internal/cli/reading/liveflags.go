@@ -114,10 +114,12 @@ func (o *liveOptions) MaxQueryDuration() time.Duration {
 	}
 }
 
+// isQueryDeclined reports whether the user has passed --live=false.
+func (o *Reader) isQueryDeclined() bool { return o.Flags.Changed("live") && !o.Live.Live }
+
 // completeLive checks the flags, and creates the client for the members.
 func (o *Reader) completeLive() error {
-	isDeclined := o.Flags.Changed("live") && !o.Live.Live
-	isAutomatic := o.Live.isDefault && !isDeclined && !o.Flags.Changed("filename")
+	isAutomatic := o.Live.isDefault && !o.isQueryDeclined() && !o.Flags.Changed("filename")
 	if o.Drain != "" && !o.Flags.Changed("filename") {
 		o.Live.Live = true
 	}

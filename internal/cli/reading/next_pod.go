@@ -1,9 +1,12 @@
 package reading
 
 import (
+	"cmp"
 	"context"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/gather"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -23,4 +26,22 @@ func (o *Reader) tryNextPod(ctx context.Context, c *model.Cluster, stopped []str
 	}
 	next, _ := gather.New(api).TryNextPod(ctx, c, stopped)
 	return next
+}
+
+// tryNextStep plans the task that a report advises next, tests a password that only logs blame, and evaluates the cluster again.
+func (o *Reader) tryNextStep(ctx context.Context, c model.Cluster, r health.Report, j health.Options) health.Report {
+	if o.isQueryDeclined() {
+		return r
+	}
+	if r.BlamesPassword && c.TestedLogin() == "" { // An accepted login can make a task the next step.
+		j.Tried = o.TryAdvised(ctx, o, c.Key, advice.Task{})
+		r = health.Judge(c, j)
+	}
+	if t := r.NextTask(); t.Verb != "" {
+		login := j.Tried.Login
+		j.Tried = o.TryAdvised(ctx, o, c.Key, t)
+		j.Tried.Login = cmp.Or(j.Tried.Login, login)
+		r = health.Judge(c, j)
+	}
+	return r
 }

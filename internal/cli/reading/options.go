@@ -1,6 +1,7 @@
 package reading
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -9,8 +10,10 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/sharedflags"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/source"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -61,6 +64,8 @@ type readNeeds struct {
 	WithArchives bool
 	// WithNextPod requests a trial of the replacement pod before the advice lets the user stop a member.
 	WithNextPod bool
+	// TryAdvised plans the task that a report advises next. If the field is nil, the declared needs of the task decide alone.
+	TryAdvised func(context.Context, *Reader, model.Key, advice.Task) facts.Trial
 	// Check returns an error if the command cannot work on a cluster. The members are then not queried. If check is nil, all clusters are
 	// accepted.
 	Check func(*model.Cluster) error

@@ -178,6 +178,9 @@ func (o *Reader) Read(ctx context.Context) ([]health.Report, error) {
 			clusters[i].NextPod = o.tryNextPod(ctx, &clusters[i], r.StoppedByHand)
 			r = health.Judge(clusters[i], o.healthOptionsFor(clusters[i].Key, judgement))
 		}
+		if o.TryAdvised != nil && o.Server != nil && !o.AllNamespaces && len(clusters) == 1 {
+			r = o.tryNextStep(ctx, clusters[i], r, judgement)
+		}
 		clusters[i].Members = nil // The report contains the members.
 		// The verdict above considers all members. The selector only hides some of them.
 		if !o.ParsedSelector.Empty() {

@@ -13,6 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/reading"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/rescuecmd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/sharedflags"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/taskcmd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/source"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
@@ -111,7 +112,7 @@ func (o *doctorOptions) complete(ctx context.Context, args []string) error {
 }
 
 func (o *doctorOptions) run(ctx context.Context) error {
-	o.WithArchives, o.WithNextPod = true, true
+	o.WithArchives, o.WithNextPod, o.TryAdvised = true, true, taskcmd.TryAdvised
 	reports, err := o.Read(ctx)
 	if len(reports) == 0 && (err == nil || errors.As(err, new(*source.MissingCRDError))) {
 		if r := o.findEtcdOutsidePods(ctx); r != nil {

@@ -39,6 +39,7 @@ var (
 		(*Checker).checkPeerTLS,
 		(*Checker).checkPeerService,
 		(*Checker).checkNextPod,
+		(*Checker).checkLogin,
 		(*Checker).checkLeases,
 		(*Checker).checkClaims,
 		(*Checker).checkHibernatedClaims,

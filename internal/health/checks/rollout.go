@@ -21,6 +21,9 @@ import (
 // checkRollout reports an update of the template that has not reached all pods.
 func (ck *Checker) checkRollout(s model.StatefulSet) {
 	next, failing := ck.locateRollout(s)
+	if failing >= 0 && ck.failsWithOldTemplateToo(s, *ck.State.At(failing).Member) {
+		failing = -1
+	}
 	// Only RollingUpdate spreads a broken template to the next member automatically.
 	if next >= 0 && failing >= 0 && s.UpdateStrategy == "RollingUpdate" {
 		ck.reportFailingRollout(s, ck.State.At(next), ck.State.At(failing))
@@ -190,6 +193,23 @@ func (ck *Checker) reportFailingRollout(s model.StatefulSet, after, bad tally.Me
 	if bad.IsUnscheduled() || left+1 < model.Quorum(ck.Cluster.Wanted.Or(0)) {
 		ck.found.Last().Rank = finding.RankChanged
 	}
+}
+
+// failsWithOldTemplateToo reports whether members with the old template fail in the same way as a member with the new one, so that an undo
+// would cure nothing. Without a readiness probe, the rollout must be stopped anyway.
+func (ck *Checker) failsWithOldTemplateToo(s model.StatefulSet, bad model.Member) bool {
+	cause := ck.diagnoser.Diagnose(bad)
+	alike := ck.SelectOthers(bad, func(m model.Member) bool {
+		p, d := m.PodState.Value, ck.diagnoser.Diagnose(m)
+		isOld := p.RevisionHash != "" && p.RevisionHash != s.UpdateRevision
+		hasSameCause := d.Name == cause.Name || (d.IsAboutPeers() && cause.IsAboutPeers())
+		return isOld && !p.Etcd.Ready && hasSameCause
+	})
+	needed := 1
+	if cause.Has(diagnosis.Symptom) { // Too few members show symptoms of a lost quorum, whatever its cause is.
+		needed = model.Quorum(ck.Size())
+	}
+	return cause.Name != "" && bad.PodState.Value.Etcd.Probed && len(alike) >= needed
 }
 
 // failsOnData reports whether a member would fail with any template. An undo would then only bring back a template that the user has left.

@@ -33,6 +33,11 @@ func (dg *Diagnoser) HasNoData(m model.Member) bool {
 	return dg.Size() > 1 && !dg.MayTaskHaveEmptied(m) && dg.HasEmptyClaim(m) && dg.WasMember(m)
 }
 
+// CannotReturn reports whether a member will never vote with its current data.
+func (dg *Diagnoser) CannotReturn(m model.Member) bool {
+	return dg.HasNoData(m) || (!facts.IsProbablyReady(m) && !m.Live.Value.Serves && dg.Diagnose(m).Name == MemberRemoved)
+}
+
 // HasServedWith reports whether a pod that has been ready names the member in its --initial-cluster.
 func (dg *Diagnoser) HasServedWith(name string) bool {
 	return dg.HasMember(func(o model.Member) bool {
@@ -46,6 +51,12 @@ func (dg *Diagnoser) IsQuorumDataLost() bool {
 		return false
 	}
 	lost := len(dg.SelectMembers(dg.HasNoData))
+	// A removal usually lowers the quorum. If all other members run and still lack peers, the member list has another entry instead.
+	if !dg.HasMember(func(m model.Member) bool {
+		return !dg.CannotReturn(m) && (dg.IsStopped(m) || !dg.Diagnose(m).IsAboutPeers())
+	}) {
+		lost = len(dg.SelectMembers(dg.CannotReturn))
+	}
 	if dg.Cluster.PodsRead && dg.HasMember(func(m model.Member) bool { return m.Claim.Known() }) {
 		// Under OrderedReady, neither the pod nor the PVC of a member is created again while an earlier pod is not ready.
 		for pod := range dg.Cluster.DesiredPods() {

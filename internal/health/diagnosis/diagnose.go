@@ -194,6 +194,7 @@ func (d Diagnosis) hasExitedWithError() bool {
 
 // canExplain reports whether a symptom can be the reason for the container's current state.
 func (dg *Diagnoser) canExplain(d Diagnosis, c Cause) bool {
+	isReady := d.Container.Ready && !facts.IsReadyWithoutLeader(d.Member)
 	switch c.Name {
 	case StoppedFromOutside:
 		// One stop is an ordinary restart, so only repeated stops count. Signal 9 (SIGKILL) is not a clean shutdown.
@@ -204,10 +205,10 @@ func (dg *Diagnoser) canExplain(d Diagnosis, c Cause) bool {
 		return false
 	case NoQuorum, RemovedMembersReturn:
 		// A ready member has found a leader since it logged the message.
-		return !d.Container.Ready
+		return !isReady
 	case PeersUnreachable, NamesUnresolved: // Every member logs these about a peer that is down.
 		// If a probe kills this member while a quorum serves and another peer is down, the messages may be about that peer only.
-		return !d.Container.Ready && (d.KilledBy == "" || !dg.CanServeWithout(d.Member) || !dg.IsAnyOtherDown(d.Member))
+		return !isReady && (d.KilledBy == "" || !dg.CanServeWithout(d.Member) || !dg.IsAnyOtherDown(d.Member))
 	default:
 		return true
 	}

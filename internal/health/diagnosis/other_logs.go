@@ -15,14 +15,14 @@ import (
 func isUnready(m model.Member) bool { return m.PodState.Known() && !m.PodState.Value.Etcd.Ready }
 
 // DiagnoseRefusedLogin returns the cause WrongPassword if a ready member has recently refused logins as root. Any client can send a wrong
-// password, so the logins count only if they are repeated while a pod fails that has the root password.
+// password, so the logins count only if they are repeated while a pod fails that has the root password. A login that was tested decides instead.
 func (dg *Diagnoser) DiagnoseRefusedLogin(m model.Member) (d Diagnosis, found bool) {
 	etcd := m.PodState.Value.Etcd
 	mayHaveTried := func(o model.Member) bool {
 		c := o.PodState.Value.Etcd
 		return isUnready(o) && (c.State == "Running" || facts.HasExited(c) || facts.HasExited(o.PodState.Value.Init))
 	}
-	if !etcd.Ready || dg.Cluster.Access.LoginSecret == "" || !dg.HasMember(mayHaveTried) {
+	if !etcd.Ready || dg.Cluster.Access.LoginSecret == "" || dg.TestedLogin() != "" || !dg.HasMember(mayHaveTried) {
 		return d, false
 	}
 	d = Diagnosis{Member: m, Container: etcd}

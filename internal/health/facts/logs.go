@@ -91,3 +91,11 @@ func LoggedUsage(m model.Member) (float64, int64) {
 	}
 	return float64(inUse.InUse) / float64(quota.Quota), quota.Quota
 }
+
+// IsReadyWithoutLeader reports whether a container without a readiness probe has a log that ends without a leader. Such a container is ready
+// whenever it runs, which contradicts no log.
+func IsReadyWithoutLeader(m model.Member) bool {
+	etcd := m.PodState.Value.Etcd
+	isUnprobed := m.PodState.Source == model.SourcePod && etcd.Ready && !etcd.Probed
+	return isUnprobed && !m.Live.Value.Serves && IsSeekingLeader(m)
+}

@@ -1,6 +1,12 @@
 package facts
 
-import "time"
+import (
+	"cmp"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
 
 // Options are the inputs of Judge besides the facts.
 type Options struct {
@@ -23,6 +29,25 @@ type Options struct {
 	ControllerHost ControllerHost
 	// Connection is how the members were queried. Commands in advice use the same connection.
 	Connection Connection
+	// Tried is what the caller has learned by trying the next step of an earlier evaluation.
+	Tried Trial
+}
+
+// Trial is the result of planning an advised task. The zero value means that nothing was learned.
+type Trial struct {
+	Login   model.LoginResult
+	Refusal Refusal
+}
+
+// Refusal is the end of a refused plan.
+type Refusal struct {
+	Task            advice.Task
+	Reason, Message string
+}
+
+// TestedLogin returns the result of a login with the password in the cluster's Secret. Such a test overrules every log.
+func (fs *Facts) TestedLogin() model.LoginResult {
+	return cmp.Or(fs.Tried.Login, fs.Cluster.TestedLogin())
 }
 
 // Connection describes a connection to members.

@@ -34,7 +34,7 @@ func MayRejoinMembers(t model.MemberTask) bool {
 
 // IsTaskAdvancing reports whether a task that has begun continues without a person, provided that the members become healthy.
 func (fs *Facts) IsTaskAdvancing(t model.MemberTask) bool {
-	needsPerson := t.Reason == v1alpha1.TaskReasonStepFailed || safety.ClassOfWait(t.Reason) == safety.WaitForRepair
+	needsPerson := t.NeedsPerson || t.Reason == v1alpha1.TaskReasonStepFailed || safety.ClassOfWait(t.Reason) == safety.WaitForRepair
 	isHalted := t.Stalled != "" || t.Phase == string(v1alpha1.TaskPaused)
 	return !needsPerson && !isHalted && !fs.IsTaskUnwatched(t) && !fs.IsControllerDown(t)
 }

@@ -57,7 +57,7 @@ var (
 	LearnerMismatch      = declare("LearnerMismatch", UrgencyMemberDown, memberDown)
 	LearnerBlocks        = declare("LearnerBlocks", UrgencyOther, advice.Nothing)
 	MemberLagging        = declare("MemberLagging", UrgencyMemberDown, memberDown)
-	RevisionsDiffer      = declare("RevisionsDiffer", UrgencyOther, advice.Nothing)
+	RevisionsDiffer      = declare("RevisionsDiffer", UrgencyOther, advice.KeptData)
 	HashesDiffer         = declare("HashesDiffer", UrgencyIntegrity, advice.Nothing)
 	HashesNotCompared    = declare("HashesNotCompared", UrgencyOther, advice.Nothing)
 	AlarmOfRemovedMember = declare("AlarmOfRemovedMember", UrgencyAlarm, advice.NoAlarm)

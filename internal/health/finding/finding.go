@@ -43,6 +43,8 @@ type Finding struct {
 	Latency time.Duration
 	// IsAboutClock is true if the finding says that the clock of the member's node is wrong.
 	IsAboutClock bool
+	// IsAboutPassword is true if the finding says that etcd refuses the pods' password, with which a task logs in too.
+	IsAboutPassword bool
 	// IsUnplaced is true if the finding says why no node accepts the member's pod.
 	IsUnplaced bool
 	// Supersedes has the codes of earlier findings that this finding makes redundant. Package revise removes those findings.

@@ -135,6 +135,7 @@ func (ev *Evaluator) describeNodeEvent(d diagnosis.Diagnosis) string {
 
 // concludeFromCause applies what a known cause implies for the member's vote, for the finding and for the cluster.
 func (ev *Evaluator) concludeFromCause(m *tally.Member, f *finding.Finding, d diagnosis.Diagnosis) {
+	f.IsAboutPassword = d.Name == diagnosis.WrongPassword && ev.TestedLogin() != model.LoginAccepted
 	// A probe with wrong credentials keeps a working member unready. userChecked means that etcd itself has rejected the credentials.
 	loginFails := (d.Name == diagnosis.WrongPassword || d.Name == diagnosis.NoUser) && d.Quote.Level < model.LogFatal
 	userChecked := loginFails && (strings.Contains(d.Quote.Text, "invalid authentication was requested") || strings.Contains(d.Quote.Text, " probe failed"))

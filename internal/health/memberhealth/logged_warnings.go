@@ -70,6 +70,7 @@ func (ev *Evaluator) reportRefusedLogin(m *tally.Member) {
 	ev.found.Add(finding.EtcdComplains, finding.Warning, m.Name, message, ev.advisor.Fixes.Fix(d))
 	ev.found.Last().Append(d.DescribeEvidence(""))
 	ev.found.SetBrief("a wrong root password is refused")
+	ev.found.Last().IsAboutPassword = true
 }
 
 // isLoggedAsAlone reports whether the logs show that a quorum of the other members shares a cluster ID which this member does not have.

@@ -51,6 +51,11 @@ func (ev *Evaluator) evaluatePod(m *tally.Member) tally.Vote {
 		return ev.reportCrash(m)
 	case !etcd.Ready:
 		return ev.evaluateUnreadyPod(m)
+	case facts.IsReadyWithoutLeader(*m.Member):
+		v := ev.reportUnknown(finding.MemberNotServing, m, tally.ReasonNotProven, "etcd has no leader at the end of the log, and no readiness probe shows that",
+			advice.Do("read etcd's log", ev.advisor.Commands.ReadLogs(m.Pod, etcd.Name)).Then(remedy.AskLive("or query etcd with --live")))
+		ev.found.SetBrief("no leader in the log")
+		return v
 	case ev.Cluster.Key.Kind == model.KindEtcd:
 		return ev.evaluateLease(m)
 	case pod.ReadsWhenReady && (!m.HasEtcdMember || facts.IsObserverBlind(*m.Member) || agentless):

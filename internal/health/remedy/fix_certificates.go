@@ -35,6 +35,10 @@ func (ct *Certificates) fixCertificates(change string) fix {
 		if allServe && r.From != "" && d.Name != diagnosis.CertificateExpired {
 			return ct.fixClient(d)
 		}
+		if p := d.Member.PodState.Value; p.GeneratesCertificates && p.MountsNoSecret && !d.Container.Ready && d.Name == diagnosis.BadKeyPair {
+			return advice.Do("etcd has generated this key on the member's volume. Delete only the directory fixtures in the data directory of " + d.Member.Name +
+				", so that etcd generates a new key. Keep the directory member")
+		}
 		cure := advice.Do(change + ct.DescribeRenewal(d) + ". Keep all data")
 		if r.ByRemote {
 			return advice.Lead("the other side refuses this member's certificate, so ", cure)
@@ -79,6 +83,8 @@ func (ct *Certificates) DescribeRenewal(d diagnosis.Diagnosis) string {
 		down = append(down, m.PodState.Value.Node)
 	}
 	switch p := d.Member.PodState.Value; {
+	case !ct.IsOnHosts() && p.MountsNoSecret:
+		return ", in the files that etcd's settings name"
 	case !ct.IsOnHosts():
 		where := ", in " + cmp.Or(advice.Prefixed("Secret ", ct.Cluster.Access.ServerSecret), "the Secrets that the pods mount")
 		if ct.Cluster.Access.ServerSecret != "" && ct.Size() > 1 {

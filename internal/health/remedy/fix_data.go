@@ -63,7 +63,7 @@ func (dt *dataFixes) provideNewData(d diagnosis.Diagnosis) advice.Steps {
 	case dt.Size() == 1 && d.Name != diagnosis.DataDamaged:
 		// The data of the only member is not damaged. The member fails because it expects a cluster to join, so a restore is not needed.
 		return dt.failingPods.editPods(d, "keep the volume. For a single member, name only that member in --initial-cluster, and set --initial-cluster-state to new")
-	case len(left) > 0 && len(left) >= model.Quorum(voters):
+	case len(left) > 0 && len(left) >= model.Quorum(voters) && !dt.diagnoser.IsQuorumDataLost():
 		// Enough members still have data. Bringing them back loses nothing, while a restore can lose writes.
 		return waitFor("keep all volumes, and first bring back "+phrase.JoinNames(left)+". Do not replace this member until the other members serve requests", left)
 	case d.Name == diagnosis.NothingToJoin && len(rejecting) > 0:

@@ -46,6 +46,13 @@ func (nf *networkFixes) publishNames(d diagnosis.Diagnosis) advice.Steps {
 		return advice.Do("keep all volumes. The peer URLs name namespace " + other + ", but the pods run in " + nf.Cluster.Key.Namespace + ". Correct the URLs in the template. " +
 			"Data from that namespace also stores the old URLs, and then needs a new member list, as 'explain QuorumLost' describes").That(advice.ChangesTemplate)
 	}
+	if pod := nf.findBarePodName(d); pod != "" {
+		return advice.Do("keep all volumes. The peer URLs name only the pod, as in " + pod + ", but DNS knows a pod only as " + pod + "." + nf.Cluster.Access.Service +
+			". Correct the URLs in the template. A member that has started once also stores the old URLs, as 'explain QuorumLost' describes").That(advice.ChangesTemplate)
+	}
+	if phrase.Regexp(`lookup \S+.*i/o timeout`).MatchString(d.Quote.Text) { // The name may well exist.
+		return nf.fixConnectivity("the DNS server does not respond. Let the pods reach DNS and each other: check the network policies first, and then the cluster's DNS")(d)
+	}
 	// Detail is set only if Bitnami's start script has complained about the Service. That can also happen if unready pods are published.
 	if nf.Cluster.Access.PublishesUnready && d.Detail == "" {
 		return nf.fixConnectivity(dns + "that the peer URLs name Service " + nf.Cluster.Access.Service + ", which publishes unready pods already. " +
@@ -73,6 +80,15 @@ func (nf *networkFixes) findOtherNamespace(d diagnosis.Diagnosis) string {
 	return name[2]
 }
 
+// findBarePodName returns the pod whose name a member looks up without the name of the Service, or an empty string.
+func (nf *networkFixes) findBarePodName(d diagnosis.Diagnosis) string {
+	name := phrase.Regexp(`lookup ([\w-]+)[ :]`).FindStringSubmatch(d.Quote.Text)
+	if name == nil || nf.Cluster.Access.Service == "" || !nf.HasMember(func(m model.Member) bool { return m.Pod == name[1] }) {
+		return ""
+	}
+	return name[1]
+}
+
 // waitForOthers returns the advice to leave a member alone that only lacks a quorum. It returns nil if stopped, hung or empty peers
 // do not explain the failure. The caller then advises its own fix.
 func (nf *networkFixes) waitForOthers(d diagnosis.Diagnosis) advice.Steps {
@@ -88,8 +104,8 @@ func (nf *networkFixes) waitForOthers(d diagnosis.Diagnosis) advice.Steps {
 		return nil
 	}
 	const leave = "do not change this member or its data. The member is only waiting for a quorum"
-	// A member without data cannot simply be brought back. Its own finding has the advice.
-	down = slices.DeleteFunc(down, func(o model.Member) bool { return nf.HasEmptyClaim(o) || nf.diagnoser.HasNoData(o) })
+	// A member that cannot return with its data has its own advice.
+	down = slices.DeleteFunc(down, func(o model.Member) bool { return nf.HasEmptyClaim(o) || nf.diagnoser.CannotReturn(o) })
 	if len(down) == 0 || nf.diagnoser.IsQuorumDataLost() {
 		return advice.Do(leave).That(advice.Waits)
 	}

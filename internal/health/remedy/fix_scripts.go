@@ -5,6 +5,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // These are the fixes for the programs around etcd: probes, start scripts, init containers and snapshot Jobs. None of them changes data.
@@ -64,7 +65,15 @@ func (fx *Fixes) CorrectInitScript(d diagnosis.Diagnosis) advice.Steps {
 }
 
 // restorePassword is the fix for a Secret whose password is not etcd's. etcd keeps the password in its data.
-func (fx *Fixes) restorePassword(diagnosis.Diagnosis) advice.Steps {
+func (fx *Fixes) fixPassword(d diagnosis.Diagnosis) advice.Steps {
+	if fx.TestedLogin() == model.LoginAccepted {
+		return advice.Lead("etcd accepts the password in Secret "+fx.Cluster.Access.LoginSecret+" now. If the member does not recover, ", fx.pods.DeletePod(d.Member))
+	}
+	return fx.RestorePassword()
+}
+
+// RestorePassword returns the advice for a Secret whose password etcd rejects.
+func (fx *Fixes) RestorePassword() advice.Steps {
 	secret := cmp.Or(advice.Prefixed("Secret ", fx.Cluster.Access.LoginSecret), "the Secret")
 	return advice.Do("first put the root password that etcd still uses back into " + secret + ". A 'helm upgrade' may have generated a new " +
 		"password, and reused volumes keep the password of the earlier installation. Keep the data")

@@ -98,7 +98,7 @@ func (fx *Fixes) table() map[string]fix {
 			"or write the member's ID to that file"),
 		diagnosis.OtherCluster:  fx.dataFixes.fixSplit,
 		diagnosis.JoinRefused:   fx.dataFixes.clearMemberList,
-		diagnosis.WrongPassword: fx.restorePassword,
+		diagnosis.WrongPassword: fx.fixPassword,
 		diagnosis.NoUser: fixByText("give the pod the root password that etcd uses (chart value auth.rbac.rootPassword), or run 'etcdctl " +
 			"auth disable' with that password. Keep the data"),
 		diagnosis.NoSnapshot:              fx.failingPods.fixInTemplate("provide the snapshot, or turn off chart values startFromSnapshot and disasterRecovery"),

@@ -69,7 +69,7 @@ func listEvictionPrerequisites(failed failedPreconditions) (first []string) {
 		first = append(first, "bring the StatefulSet back")
 	}
 	if failed.has(v1alpha1.TaskReasonTwoDisruptionBudgets, v1alpha1.TaskReasonDisruptionBudgetTooTight) {
-		first = append(first, "make sure that only one PodDisruptionBudget selects the pods and that this PDB allows an eviction")
+		first = append(first, "let one PDB select the pods and allow an eviction")
 	}
 	return first
 }

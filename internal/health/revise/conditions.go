@@ -2,7 +2,6 @@ package revise
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
@@ -53,8 +52,14 @@ func (rv *reviser) findBroken() (all []brokenCondition) {
 		all = append(all, brokenCondition{need: advice.NoQuorum, instead: wait})
 	}
 	if rv.IsQuorumOnTerminatingClaims() {
-		add(brokenCondition{need: advice.KeptData, fix: "keep the data, and do not delete or restart any pod"}, always)
+		add(brokenCondition{need: advice.KeptData, fix: "keep the data, and do not delete or restart any pod"}, func(f finding.Finding) bool { return !isDisputed(f) })
 	}
+	// A comparison of the hashes says whose data may go.
+	discardsUncompared := func(f finding.Finding) bool {
+		return isReplacement(f) && finding.UrgencyOf(f.Code) != finding.UrgencyIntegrity
+	}
+	add(brokenCondition{need: advice.KeptData, fix: "find out which data is right", affects: discardsUncompared},
+		func(f finding.Finding) bool { return isDisputed(f) && f.Severity != finding.Notice })
 	for _, t := range rv.Cluster.MemberTasks {
 		o := brokenCondition{need: advice.NoOtherTask, fix: "wait for task " + t.Name + " to end or abort that task"}
 		// Without a controller, a task neither gives way nor lets another task start.
@@ -68,11 +73,10 @@ func (rv *reviser) findBroken() (all []brokenCondition) {
 		add(o, func(f finding.Finding) bool { return f.Task == t.Name })
 	}
 	add(brokenCondition{need: advice.PodsStart, fix: "let new pods start"}, rv.keepsPodsFromStarting)
-	// Files may lack a Service that exists, but they do show a wrong selector.
-	if !rv.Offline || rv.Cluster.UnmatchedPeerService != "" || slices.ContainsFunc(rv.findings, rv.missesPeers) {
+	if rv.lacksPeerService() {
 		add(brokenCondition{need: advice.Peers, fix: "let the members find their peers"}, always)
 	}
-	add(brokenCondition{need: advice.Login, fix: "correct the password"}, rv.showsWrongPassword)
+	add(brokenCondition{need: advice.Login, fix: "correct the password"}, func(f finding.Finding) bool { return f.IsAboutPassword })
 	if rv.state.Quorum.State == tally.QuorumIsLost {
 		add(brokenCondition{need: advice.Quorum, fix: "regain the quorum"}, func(f finding.Finding) bool { return f.Subject == "" })
 	}
@@ -99,8 +103,14 @@ func (rv *reviser) findBroken() (all []brokenCondition) {
 // faults, such as a deleted PVC or a missing entry in the member list.
 func (rv *reviser) findWorkingTask() (all []brokenCondition) {
 	t, found := rv.FindActiveTask()
+	// Waiting is the next step only while the task can continue.
+	isBlocked := t.NeedsPerson || slices.ContainsFunc(rv.findings, func(f finding.Finding) bool { return f.IsAboutPassword }) || rv.lacksPeerService()
 	leave := func(text string, affects func(finding.Finding) bool) {
-		all = append(all, brokenCondition{need: advice.LeftAlone, instead: advice.Do(text, rv.rollout("status", t)), affects: affects})
+		instead := advice.Do(text, rv.rollout("status", t))
+		if isBlocked {
+			instead = advice.Do("leave this to the task, which continues when the other findings are resolved. To follow the task", rv.rollout("status", t)).That(advice.Refers)
+		}
+		all = append(all, brokenCondition{need: advice.LeftAlone, instead: instead, affects: affects})
 	}
 	if rv.isRestoring() {
 		leave("do not change anything. The restore stops the members, and starts them again. To follow the restore", rv.isLeftToRestore)
@@ -149,29 +159,26 @@ func (rv *reviser) failsByTemplate(m model.Member) bool {
 	return cannotBeCreated || (isNew && (isUnplaced || crashes))
 }
 
+// lacksPeerService reports whether a member that starts cannot find its peers.
+func (rv *reviser) lacksPeerService() bool {
+	// Files may lack a Service that exists, but they do show a wrong selector.
+	isCertain := !rv.Offline || rv.Cluster.UnmatchedPeerService != "" || slices.ContainsFunc(rv.findings, rv.missesPeers)
+	return isCertain && slices.ContainsFunc(rv.findings, func(f finding.Finding) bool { return finding.BrokenBy(f.Code)&advice.Peers != 0 })
+}
+
 // missesPeers reports whether a finding is about a member that only lacks a connection to the other members.
 func (rv *reviser) missesPeers(f finding.Finding) bool {
 	m := rv.Cluster.Member(f.Subject)
 	return m != nil && f.IsMemberFailure() && rv.diagnoser.Diagnose(*m).IsAboutPeers()
 }
 
-// showsWrongPassword reports whether a finding says that etcd refuses the pods' password, with which a task logs in too.
-func (rv *reviser) showsWrongPassword(f finding.Finding) bool {
-	m := rv.Cluster.Member(f.Subject)
-	if m == nil {
-		return false
-	}
-	d := rv.diagnoser.Diagnose(*m)
-	if !f.IsMemberFailure() {
-		d, _ = rv.diagnoser.DiagnoseRefusedLogin(*m)
-	}
-	return d.Name == diagnosis.WrongPassword && strings.HasPrefix(f.Message, d.Meaning)
-}
-
 // mayLoseData reports whether a pod runs on a PVC that is being deleted.
 func (rv *reviser) mayLoseData(pod string) bool {
 	return rv.HasMember(func(m model.Member) bool { return m.Pod == pod && len(facts.ListTerminatingClaims(m)) > 0 })
 }
+
+// isDisputed reports whether a finding says that the members have different data, and not whose data is right.
+func isDisputed(f finding.Finding) bool { return f.Code == finding.RevisionsDiffer }
 
 func isCriticalAlarm(f finding.Finding) bool {
 	return finding.UrgencyOf(f.Code) == finding.UrgencyAlarm && f.Severity == finding.Critical

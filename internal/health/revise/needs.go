@@ -78,8 +78,9 @@ func withhold(steps advice.Steps, at int, against []brokenCondition) advice.Step
 // listBroken returns what breaks some needs of a finding's repair. A repair never waits for a condition that it mends itself.
 func (rv *reviser) listBroken(of int, needs advice.Need) (against []brokenCondition) {
 	for _, o := range rv.broken {
-		// New data brings a member back only through a quorum of the other members.
-		isCircular := o.need == advice.Quorum && o.member != "" && rv.findings[of].Steps.Has(advice.DiscardsData)
+		// New data brings a member back only through a quorum of the other members, and so does a task that restarts the members.
+		steps := rv.findings[of].Steps
+		isCircular := o.need == advice.Quorum && o.member != "" && (steps.Has(advice.DiscardsData) || rv.startsTaskThatNeeds(steps, advice.Quorum))
 		if slices.Contains(o.mendedBy, of) && !isCircular {
 			needs &^= o.need
 		}
@@ -90,6 +91,13 @@ func (rv *reviser) listBroken(of int, needs advice.Need) (against []brokenCondit
 		}
 	}
 	return against
+}
+
+// startsTaskThatNeeds reports whether a command of the steps starts a task that needs a condition.
+func (rv *reviser) startsTaskThatNeeds(steps advice.Steps, need advice.Need) bool {
+	return slices.ContainsFunc(steps, func(s advice.Step) bool {
+		return slices.ContainsFunc(s.Commands, func(c advice.Command) bool { return rv.advisor.Tasks.NeedsOf(c)&need != 0 })
+	})
 }
 
 // needsOf returns the conditions that a step of a finding needs.

@@ -74,10 +74,7 @@ func (rv *reviser) asksForQuorum(f finding.Finding) bool {
 func (rv *reviser) isKnownFix(i int) bool {
 	f := rv.findings[i]
 	first, _ := f.Steps.Beginning()
-	startsTask := slices.ContainsFunc(first, func(s advice.Step) bool {
-		return slices.ContainsFunc(s.Commands, func(c advice.Command) bool { return rv.advisor.Tasks.NeedsOf(c)&advice.Login != 0 })
-	})
-	repairs := startsTask || first.Has(advice.ChangesPods|advice.DiscardsData|advice.StartsCluster|advice.ProtectsData)
+	repairs := rv.startsTaskThatNeeds(first, advice.Login) || first.Has(advice.ChangesPods|advice.DiscardsData|advice.StartsCluster|advice.ProtectsData)
 	mendsCluster := slices.ContainsFunc(rv.broken, func(o brokenCondition) bool {
 		return o.need&(advice.Restart|advice.Login) != 0 && slices.Contains(o.mendedBy, i)
 	})
@@ -103,5 +100,13 @@ func urgencyOf(f finding.Finding) finding.Urgency {
 		return finding.UrgencyOther
 	default:
 		return declared
+	}
+}
+
+// applyRefusal replaces a task that its own plan refuses with the way out. The finding keeps its turn, because its fault is as urgent as before.
+func (rv *reviser) applyRefusal() {
+	r := rv.Tried.Refusal
+	for i := 0; r.Task.Verb != "" && i < len(rv.findings); i++ {
+		rv.findings[i].Steps = rv.findings[i].Steps.Refused(r.Task, rv.advisor.Tasks.ResolveRefusal(r))
 	}
 }

@@ -41,6 +41,7 @@ func Findings(found []finding.Finding, s *tally.Cluster, count *quorum.Count, dg
 	rv.warnOfAutomaticRecovery()
 	rv.guardQuorum()
 	rv.chooseNext()
+	rv.applyRefusal()
 	return rv.findings
 }
 

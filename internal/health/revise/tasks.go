@@ -35,14 +35,21 @@ func (rv *reviser) attributeToHolds() {
 		} else if facts.HasPodEnded(m.PodState.Value) {
 			code = finding.PodNotRunning
 		}
+		// The task deletes the PVC of a stopped member, and binds a new one.
+		rv.findings = slices.DeleteFunc(rv.findings, func(f finding.Finding) bool {
+			return f.Subject == m.Name && rv.HasAdvancingTask() && (f.Code == finding.ClaimMissing || f.Code == finding.ClaimPending)
+		})
 		found := finding.Finding{Code: code, Severity: finding.Warning, Subject: m.Name, Message: brief + details, Brief: brief, Rank: finding.RankStoppedByTask}
 		at := slices.IndexFunc(rv.findings, func(f finding.Finding) bool { return f.Subject == m.Name && f.Severity == finding.Warning })
 		// If the member still votes, its warning is about something other than being down, and must stay.
 		if at < 0 || m.Vote == tally.VoteUp {
 			rv.findings = append(rv.findings, found)
-			continue
+		} else {
+			rv.findings[at] = found
 		}
-		rv.findings[at], m.Message, m.IsExplained = found, found.Message, true
+		if m.Vote != tally.VoteUp {
+			m.Message, m.IsExplained = found.Message, true
+		}
 	}
 }
 

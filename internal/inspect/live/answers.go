@@ -51,6 +51,8 @@ type query struct {
 	// isBoundToIDs is true if the client must be bound to the member and cluster IDs that were already observed. The field is false for queries
 	// that discover the IDs.
 	isBoundToIDs bool
+	// usesSecret is true if a login sends the password of the cluster's Secret.
+	usesSecret bool
 }
 
 // open makes the client.
@@ -115,6 +117,13 @@ func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 	m.live.Reached = statusErr == nil || m.route.Reached()
 	m.hasTimedOut = etcd.IsTimeout(statusErr) || (statusErr == nil && m.status.Leader != 0 && etcd.IsTimeout(readErr))
 	m.live.NeedsLogin = m.client.NeedsLogin()
+	switch {
+	case !m.usesSecret:
+	case m.client.IsLoggedIn():
+		m.live.Login = model.LoginAccepted
+	case etcd.IsLoginRejected(statusErr), etcd.IsLoginRejected(listErr):
+		m.live.Login = model.LoginRejected
+	}
 	m.hasAuthFailure = slices.ContainsFunc([]error{statusErr, listErr, readErr}, etcd.IsPermissionDenied)
 	m.live.Fsync, m.live.Commit = model.Latency(metrics.Fsync), model.Latency(metrics.Commit)
 	m.certificates(peer)

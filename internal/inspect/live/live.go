@@ -264,6 +264,7 @@ func (l *Querier) connect(ctx context.Context, c *model.Cluster, m *query, crede
 	config.Timeout += m.routeCost
 	if !l.o.Unrequested { // A login writes to the WAL, and sends a password.
 		config.Session, config.Others = l.session(c, m.Member), l.others(c, m.Name, credentials)
+		m.usesSecret = c.Access.LoginSecret != "" && !l.usesGivenUser(c)
 	}
 	m.live.Endpoint = config.Endpoint
 	err := m.open(config)
@@ -315,6 +316,15 @@ func (l *Querier) Client(ctx context.Context, c *model.Cluster, member *model.Me
 type MemberClient struct {
 	*etcd.Client
 	member *query
+}
+
+// IsUnreached reports whether the last connection has failed on the way, for example because the member's name was not resolved.
+func (c *MemberClient) IsUnreached() bool {
+	if c.member == nil {
+		return false
+	}
+	ours, failure := c.member.route.Failure()
+	return ours && failure != nil
 }
 
 // Close closes the connection and the route.

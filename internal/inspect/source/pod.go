@@ -118,6 +118,7 @@ func (o *podObject) containers(p *model.Pod) {
 		settings := access.Settings(nil, runs)
 		p.EmptyDir, p.Etcd.NeverCompacts = o.hasDataOnEmptyDir(runs, settings), isCompactionDisabled(runs, settings)
 		p.Etcd.ErasesData = settings.ErasesData
+		p.MountsNoSecret, p.GeneratesCertificates = !o.mayMountSecret(runs), settings.GeneratesCertificates()
 		o.shape(p, runs, settings)
 		o.files(p, settings)
 	}
@@ -131,6 +132,15 @@ func (o *podObject) containers(p *model.Pod) {
 			p.Other = state(c)
 		}
 	}
+}
+
+// mayMountSecret reports whether a container mounts a volume that can have a certificate from a Secret. The token of the ServiceAccount has none.
+func (o *podObject) mayMountSecret(c *corev1.Container) bool {
+	return slices.ContainsFunc(o.Spec.Value.Volumes, func(v corev1.Volume) bool {
+		isSecret := func(s corev1.VolumeProjection) bool { return s.Secret != nil }
+		hasSecret := v.Secret != nil || v.CSI != nil || (v.Projected != nil && slices.ContainsFunc(v.Projected.Sources, isSecret))
+		return hasSecret && slices.ContainsFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return m.Name == v.Name })
+	})
 }
 
 // hasDataOnEmptyDir reports whether the etcd container keeps its data on an emptyDir.

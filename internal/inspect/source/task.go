@@ -36,6 +36,9 @@ type memberTaskObject struct {
 		Step    lax[string] `json:"step"`
 		Reason  lax[string] `json:"reason"`
 		Message lax[string] `json:"message"`
+
+		NeedsPerson lax[bool] `json:"needsPerson"`
+
 		Members lax[[]lax[struct {
 			Phase lax[string] `json:"phase"`
 			Name  lax[string] `json:"name"`
@@ -80,7 +83,7 @@ func (o *memberTaskObject) task() model.MemberTask {
 		Name: o.Metadata.Name.Value, UID: o.Metadata.UID.Value, Created: time.Time(o.Metadata.CreationTimestamp.Value),
 		Phase: st.Phase.Value, Step: st.Step.Value, Reason: st.Reason.Value, Message: st.Message.Value,
 		Desired: cmp.Or(o.Spec.Value.Desired.Value, string(v1alpha1.DesiredRun)), Members: len(o.Spec.Value.Members.Value),
-		Confirmed: o.Spec.Value.Finish.Value,
+		Confirmed: o.Spec.Value.Finish.Value, NeedsPerson: st.NeedsPerson.Value,
 	}
 	if t.Members == 1 {
 		t.OnlyMember = o.Spec.Value.Members.Value[0].Value.Name.Value

@@ -29,6 +29,7 @@ func awaitMembers(v *restore.View) *decision.Decision {
 		return nil
 	}
 	if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return isStuck(v, m) }) {
+		d.NeedsPerson = true
 		d.Message += ". Fix the cause, for example in the pod template. The task then continues automatically"
 	}
 	d.Message += adviseOnOutdatedPod(v)

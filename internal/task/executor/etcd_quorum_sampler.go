@@ -48,6 +48,8 @@ type liveSampler struct {
 	// observed records, by member name, when the executor last saw each member serve. The executor opens new connections, and so reaches a
 	// replacement pod sooner than the sampler.
 	observed sync.Map
+	// running records, by member name, when the etcd that the executor last saw running was started. It has no entry for a stopped member.
+	running sync.Map
 	// listedAt is when the member list was last read. quorum is computed from that list.
 	listedAt time.Time
 	quorum   int
@@ -67,8 +69,14 @@ type sampledMember struct {
 
 func (s *liveSampler) update(c *model.Cluster) {
 	for i := range c.Members {
-		if m := &c.Members[i]; m.Live.Value.Serves {
+		m := &c.Members[i]
+		if m.Live.Value.Serves {
 			s.observed.Store(m.Name, m.Live.Time)
+		}
+		if pod := m.PodState.Value; pod.Etcd.State == "Running" && pod.Deleting.IsZero() {
+			s.running.Store(m.Name, pod.Etcd.Since)
+		} else {
+			s.running.Delete(m.Name)
 		}
 	}
 	if c.Access.Service != "" { // Otherwise the StatefulSet is being recreated.
@@ -92,7 +100,8 @@ func (s *liveSampler) sample(ctx context.Context) sample {
 				return
 			}
 			begun, wasServing := time.Now(), time.Since(m.served) < servedWithin
-			if !s.read(ctx, m) {
+			if serves, isEvidence := s.read(ctx, m); !serves {
+				unasked.CompareAndSwap(false, !isEvidence)
 				return
 			}
 			took := m.served.Sub(begun)
@@ -130,18 +139,23 @@ func (s *liveSampler) sample(ctx context.Context) sample {
 
 // read reports whether a member serves a linearizable read. The client reconnects automatically to a replacement pod, which has the same
 // name. But certificates may expire or be rotated during a task, so a failing client is replaced in order to reload them.
-func (s *liveSampler) read(ctx context.Context, m *sampledMember) bool {
+//
+// A request that has not reached a member is no evidence, unless the member has stopped since it last served. The name of a stopped pod does
+// not resolve.
+func (s *liveSampler) read(ctx context.Context, m *sampledMember) (serves, isEvidence bool) {
 	for range 2 { // Retry once, because a leadership transfer cancels the pending reads on all members.
 		if _, err := m.client.LinearizableRead(ctx); err == nil {
 			m.served = time.Now()
-			return true
+			return true, true
 		}
 	}
+	since, isRunning := s.running.Load(m.Name)
+	isEvidence = !m.client.IsUnreached() || !isRunning || since.(time.Time).After(cmp.Or(m.served, s.begun))
 	if time.Since(m.tried) > clientEvery || m.access != *s.access.Load() {
 		m.client.Close()
 		m.client = nil
 	}
-	return false
+	return false, isEvidence
 }
 
 func (s *liveSampler) readQuorum(ctx context.Context, from *sampledMember) {

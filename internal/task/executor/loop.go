@@ -250,6 +250,9 @@ func (p *pass) carryOut(ctx context.Context, d decision.Decision) (time.Duration
 		if d.Rule != safety.RuleNone {
 			p.marks.Repeat(strings.TrimPrefix(messageWithRule(d), d.Message)) // The user needs no rule to confirm or resume a task.
 		}
+		if t.Status.Reason, t.Status.NeedsPerson = d.Reason, nil; d.NeedsPerson {
+			t.Status.NeedsPerson = new(true)
+		}
 		return again, p.save(ctx, phase, t.Status.Step, d.Reason, messageWithRule(d))
 	default: // decision.KindAct
 		if hasGivenUp(t) {

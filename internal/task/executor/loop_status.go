@@ -23,6 +23,9 @@ const evidenceEvery = 15 * time.Second
 // save writes the task's status if anything has changed. The pass then continues with the status that the API server has stored.
 func (p *pass) save(ctx context.Context, phase v1alpha1.TaskPhase, step, reason, message string) error {
 	st := &p.t.Status
+	if phase != v1alpha1.TaskWaiting || reason != st.Reason {
+		st.NeedsPerson = nil
+	}
 	st.Phase, st.Step, st.Reason, st.Message = phase, truncate(step, 256), reason, truncate(message, 2048)
 	st.Outline = nil
 	if phase.Finished() || phase == v1alpha1.TaskPaused || reason == v1alpha1.TaskReasonFinishNotConfirmed {

@@ -68,6 +68,9 @@ type EtcdMemberTaskStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=2048
 	Message string `json:"message,omitempty"`
+	// needsPerson is true while the task waits for something that does not end without a person, such as a member that cannot start.
+	// +optional
+	NeedsPerson *bool `json:"needsPerson,omitempty"`
 	// otherTask names the unfinished task of the same cluster for which this task was rejected with the reason OtherTask.
 	// +optional
 	// +kubebuilder:validation:MinLength=1

@@ -529,6 +529,11 @@ func (in *EtcdMemberTaskStatus) DeepCopyInto(out *EtcdMemberTaskStatus) {
 			(*in)[i].DeepCopyInto(&(*out)[i])
 		}
 	}
+	if in.NeedsPerson != nil {
+		in, out := &in.NeedsPerson, &out.NeedsPerson
+		*out = new(bool)
+		**out = **in
+	}
 	if in.Outline != nil {
 		in, out := &in.Outline, &out.Outline
 		*out = new(TaskOutline)
