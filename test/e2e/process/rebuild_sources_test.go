@@ -22,6 +22,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 	"go.uber.org/zap"
 	"google.golang.org/protobuf/proto"
+	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -67,7 +68,7 @@ func (r restoredMember) want(keys ...string) (restore.Made, *clientv3.Client) {
 	r.t.Helper()
 	made, err := r.make()
 	must(r.t, err)
-	if again, err := r.make(); err != nil || again != made {
+	if again, err := r.make(); err != nil || !equality.Semantic.DeepEqual(again, made) {
 		r.t.Errorf("after a restart the pod reports %+v (%v), and before %+v", again, err, made)
 	}
 	r.startAll()
