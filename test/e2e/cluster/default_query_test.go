@@ -81,7 +81,7 @@ func TestDefaultQuery(t *testing.T) {
 	}
 }
 
-// TestDefaultQueryDoesNotLogIn checks that only a requested query uses the password. A login adds an entry to the WAL.
+// TestDefaultQueryDoesNotLogIn checks that only a requested query, or the plan of an advised task, uses the password. A login adds an entry to the WAL.
 func TestDefaultQueryDoesNotLogIn(t *testing.T) {
 	t.Parallel()
 	u := startUnadopted(t, lab.EtcdOptions{Replicas: 1})
@@ -95,7 +95,7 @@ func TestDefaultQueryDoesNotLogIn(t *testing.T) {
 		return u.sees(t, "status sts/"+u.Name+" -o jsonpath={.verdict}{.members[0].raftAppliedIndex} "+flags, 0, "Degraded").Stdout
 	}
 	before := index("")
-	u.sees(t, "doctor", 1, "refuses writes")
+	u.sees(t, "clusters --exit-code", 1, "AlarmRaised")
 	if after := index(""); after != before || after == "Degraded" {
 		t.Errorf("plain commands have changed the applied index from %s to %s", before, after)
 	}

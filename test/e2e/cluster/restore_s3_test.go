@@ -139,7 +139,7 @@ func TestRestoreFromS3(t *testing.T) {
 	job.grantAdvised(job.run(strings.Join(restore, " "))) // The Secret s3.
 	job.allowBucket(endpoint)
 	refusal := job.run(strings.Join(restore, " "))
-	refusal.Contains(t, 3, "was saved in namespace "+first)
+	refusal.Contains(t, 3, "The snapshot's origin is "+first)
 	restore[3] = regexp.MustCompile(`s3://backups/prod/main-\S+`).FindString(refusal.Stderr)
 	job.killRestore(restore, beforeUpload)
 	if e2e.Soaking() {
