@@ -39,9 +39,8 @@ type Timing struct {
 // OfStore returns the timing of etcd-druid's backup of a cluster.
 func OfStore(c *model.Cluster) Timing {
 	t := Timing{Store: c.Backups.Value, IsStopped: c.Wanted.Or(-1) == 0}
-	desired := slices.Collect(c.DesiredPods())
 	for _, m := range c.Members {
-		if !c.Wanted.Known() || slices.Contains(desired, m.Pod) {
+		if !c.Wanted.Known() || c.IsDesired(m.Pod) {
 			t.PodsCreated = append(t.PodsCreated, m.PodState.Value.Created)
 		}
 	}
