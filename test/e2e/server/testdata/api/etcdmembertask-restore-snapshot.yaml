@@ -26,6 +26,7 @@ status:
   declarations:
   - {kind: StatefulSet, annotation: etcdmember.github.io/ca-secret, value: etcd-client}
   gaveUpAt: "2026-12-01T10:05:00.000000Z"
+  needsPerson: true
   stepError: exceeded quota
   otherTask: main-defrag-x7k2p
   refusal: {reason: DataDiffers, message: the database of etcd-1 is damaged, rule: 22}
@@ -54,6 +55,7 @@ status:
       beganAt: "2026-11-01T10:00:00Z"
       dataSince: "2026-11-01T09:59:00Z"
       auth: 1a2b3c4d
+      authEnabled: true
       compactRevision: 98000
       logStart: 100000
       lastCommitted: 120340
@@ -96,14 +98,17 @@ status:
         peerURLs: [https://main-0.main-peer:2380]
     archives:
     - {name: pvc-1, companions: [pvc-2], cluster: main, volumeSnapshot: false, final: true, pending: false, data: *data,
-      createdAt: "2026-11-01T10:00:00Z", newMemberID: 8e9e05c52164694e, restoredClusterID: cdf818194e3a8c34,
-      continuedBy: {archivedAt: "2026-11-02T10:00:00Z", volumes: [pvc-0], memberIDs: [8e9e05c52164694e], clusterIDs: [cdf818194e3a8c34]}}
+      createdAt: "2026-11-01T10:00:00Z", newMemberID: 8e9e05c52164694e, restoredClusterID: cdf818194e3a8c34, givenUpAt: "2026-11-03T10:00:00Z",
+      continuedBy: {archivedAt: "2026-11-02T10:00:00Z", volumes: [pvc-0], memberIDs: [8e9e05c52164694e], clusterIDs: [cdf818194e3a8c34],
+        restores: [{revision: 1000000192, startedAt: "2026-11-03T10:00:00Z"}]}}
     hasArchives: true
     consent: {source: pv/pvc-0, givenUp: [backup], proven: [pv/pvc-1]}
     emptyArchives: [pvc-3]
     continued: [pv/pvc-1]
+    givenUp: [pv/pvc-1]
+    bootstrapToken: etcd-cluster
     oldCluster: {reason: the cluster does not serve, claims: [data-old-0]}
     summary: [{label: Kept, text: the old volumes}]
     choices:
     - {source: the data of main-0, state: Sound, revision: 98765, createdAt: "2026-11-01T10:00:00Z", writtenAt: "2026-12-01T10:00:00Z",
-      requested: true, recommended: false, allowDataLoss: true, leavesOut: archive pvc-1, command: kubectl etcdmember restore main}
+      givenUpAt: "2026-11-03T10:00:00Z", requested: true, recommended: false, allowDataLoss: true, leavesOut: archive pvc-1, command: kubectl etcdmember restore main}
