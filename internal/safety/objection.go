@@ -9,8 +9,18 @@ type Objection struct {
 	Reason string
 	// Message says what is wrong, and what the user can do.
 	Message string
+	// Problem and Fix are the two parts of the message. Fix is empty if the message was written as a whole.
+	Problem, Fix string
 }
 
 func newObjection(rule int, reason, message string, args ...any) *Objection {
-	return &Objection{Rule: rule, Reason: reason, Message: fmt.Sprintf(message, args...)}
+	message = fmt.Sprintf(message, args...)
+	return &Objection{Rule: rule, Reason: reason, Message: message, Problem: message}
+}
+
+// withFix adds what the user can do.
+func (o *Objection) withFix(fix string, args ...any) *Objection {
+	o.Fix = fmt.Sprintf(fix, args...)
+	o.Message = o.Problem + ". " + o.Fix
+	return o
 }

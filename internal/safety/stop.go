@@ -36,8 +36,8 @@ func (s Stop) Check() *Objection {
 			"Do not delete the pod. To keep the data, %s", s.Member, persist)
 	case s.Data.Ephemeral != "":
 		return newObjection(RuleMemberComesBack, v1alpha1.TaskReasonNoClaims,
-			"%s could start without its data: %s. Do not delete the pod. "+
-				"If the running pod has its data on a PVC, correct the pod template. Otherwise, %s", s.Member, s.Data.Ephemeral, persist)
+			"%s could start without its data: %s", s.Member, s.Data.Ephemeral).
+			withFix("Do not delete the pod. If the running pod has its data on a PVC, correct the pod template. Otherwise, %s", persist)
 	case s.ClaimsDeleted:
 		return newObjection(RuleRetainData, v1alpha1.TaskReasonClaimsDeleted, "the StatefulSet deletes PVCs when scaled in. Set persistentVolumeClaimRetentionPolicy.whenScaled to Retain")
 	case h.Removing != "" && h.Set != "":

@@ -1,6 +1,7 @@
 package safety
 
 import (
+	"fmt"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -28,45 +29,46 @@ type Start struct {
 
 // check returns nil unless the trial shows that the replacement pod would fail, or would harm the cluster (RuleTryReplacementPod).
 func (s Start) check(member string) *Objection {
+	differs := func(how string, args ...any) *Objection {
+		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers,
+			"the replacement pod of %s %s", member, fmt.Sprintf(how, args...))
+	}
+	fails := func(cause string) *Objection {
+		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodFails,
+			"%s would not be able to start again, because %s", member, cause)
+	}
 	switch p := s.Pod; {
 	case p == nil:
 	case p.ForcesNewCluster && !s.Alone:
-		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers,
-			"the replacement pod of %s would start etcd with --force-new-cluster, which would split the "+
-				"cluster. Remove that setting from the pod template or the ConfigMap", member)
+		return differs("would start etcd with --force-new-cluster, which would split the cluster").
+			withFix("Remove that setting from the pod template or the ConfigMap")
 	case p.Name.To != "" && s.Serves:
-		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers, "the replacement pod of %s would start etcd with the name %s instead of %s. "+
-			"Set the old name in the pod template again", member, p.Name.To, p.Name.From)
+		return differs("would start etcd with the name %s instead of %s", p.Name.To, p.Name.From).
+			withFix("Set the old name in the pod template again")
 	case p.PeerPorts.To != "" && s.FixedPeerURL && s.Serves:
-		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers,
-			"the replacement pod of %s would listen for peers on port %s instead of %s, to which the peers "+
-				"connect. Keep both ports in --listen-peer-urls until you have updated the peer URLs in the member list", member, p.PeerPorts.To, p.PeerPorts.From)
+		return differs("would listen for peers on port %s instead of %s, to which the peers connect", p.PeerPorts.To, p.PeerPorts.From).
+			withFix("Keep both ports in --listen-peer-urls until you have updated the peer URLs in the member list")
 	case p.ClosedPeerPort != "" && !s.Alone && s.Serves:
-		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers, "the replacement pod of %s would advertise the peer port %s without listening on that port. "+
-			"Correct --initial-advertise-peer-urls, or add that port to --listen-peer-urls", member, p.ClosedPeerPort)
+		return differs("would advertise the peer port %s without listening on that port", p.ClosedPeerPort).
+			withFix("Correct --initial-advertise-peer-urls, or add that port to --listen-peer-urls")
 	case p.InvalidNumber != "":
-		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers, "the replacement pod of %s would not start, because etcd cannot parse %s. "+
-			"Set an integer without a unit in the pod template or the ConfigMap. Sizes are in bytes, and times are in milliseconds", member, p.InvalidNumber)
+		return differs("would not start, because etcd cannot parse %s", p.InvalidNumber).
+			withFix("Set an integer without a unit in the pod template or the ConfigMap. Sizes are in bytes, and times are in milliseconds")
 	case p.LowerQuota > 0 && p.LowerQuota <= s.DBSize && (s.Quota == 0 || p.LowerQuota < s.Quota):
-		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers,
-			"the replacement pod of %s would have a quota of %s for a database of %s, which stops all "+
-				"writes. Raise --quota-backend-bytes in the pod template or the ConfigMap, or defragment first", member, Bytes(p.LowerQuota), Bytes(s.DBSize))
+		return differs("would have a quota of %s for a database of %s, which stops all writes", Bytes(p.LowerQuota), Bytes(s.DBSize)).
+			withFix("Raise --quota-backend-bytes in the pod template or the ConfigMap, or defragment first")
 	case s.Version.To != "" && s.Downgrade:
-		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers,
-			"the replacement pod of %s would run etcd %s on the data of %s. "+
-				"Set the image %s in the pod template and in your manifest", member, s.Version.To, s.Version.From, p.Image.From)
+		return differs("would run etcd %s on the data of %s", s.Version.To, s.Version.From).
+			withFix("Set the image %s in the pod template and in your manifest", p.Image.From)
 	case s.Version.To != "":
-		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers,
-			"the replacement pod of %s would run etcd %s instead of %s. "+
-				"Set the old image in the pod template again, or first run '%s'", member, s.Version.To, s.Version.From, advice.Plugin("upgrade").For(s.Cluster).With("--image", p.Image.To))
+		upgrade := advice.Plugin("upgrade").For(s.Cluster).With("--image", p.Image.To)
+		return differs("would run etcd %s instead of %s", s.Version.To, s.Version.From).
+			withFix("Set the old image in the pod template again, or first run '%s'", upgrade)
 	case p.Denied != "":
-		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodFails, "%s would not be able to start again, because a dry run of the replacement pod was denied. "+
-			"Fix the cause of this error: %s", member, p.Denied)
+		return fails("a dry run of the replacement pod was denied").withFix("Fix the cause of this error: %s", p.Denied)
 	case len(p.Missing) > 0:
-		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodFails,
-			"%s would not be able to start again, because the replacement pod lacks %s. "+
-				"Create what is missing, or remove the reference from the pod template",
-			member, strings.Join(p.Missing, ", "))
+		return fails("the replacement pod lacks " + strings.Join(p.Missing, ", ")).
+			withFix("Create what is missing, or remove the reference from the pod template")
 	}
 	return nil
 }

@@ -24,7 +24,7 @@ func (ck *Checker) checkEtcdFiles() {
 		what, from, onTalos string
 		has                 func(model.Member) bool
 	}{
-		{"whether members serve", "'etcdctl endpoint health --cluster'", "", func(m model.Member) bool { return m.Live.Value.Serves || hasFailedQuery(m) }},
+		{"whether members serve", "'endpoint health --cluster'", "", func(m model.Member) bool { return m.Live.Value.Serves || hasFailedQuery(m) }},
 		{"which members there are", "'member list'", "'talosctl etcd members'", func(m model.Member) bool { return m.Live.Value.List != nil }},
 		{"the leader and the sizes", "'endpoint status --cluster'", "'talosctl etcd status' of all control-plane nodes", func(m model.Member) bool { return m.DBSize.Known() }},
 		{"why a member fails", "the logs of etcd", "'talosctl logs etcd'", func(m model.Member) bool { return len(m.Logs) > 0 }},
@@ -39,7 +39,7 @@ func (ck *Checker) checkEtcdFiles() {
 	unknown = append(unknown, "the state of nodes and disks", "or what has happened since")
 	next := strings.Join(add, ", ")
 	// Only the first command in the list names the program.
-	if !onTalos && !strings.Contains(next, "etcdctl") {
+	if !onTalos {
 		next = strings.Replace(next, "'", "'etcdctl ", 1)
 	}
 	ck.found.Add(finding.NotProven, finding.Notice, "", "the files do not show "+strings.Join(unknown, ", "), advice.Do(advice.Prefixed("add these, each with -f: ", next)))

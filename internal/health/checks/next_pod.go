@@ -2,7 +2,6 @@ package checks
 
 import (
 	"cmp"
-	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
@@ -19,11 +18,10 @@ func (ck *Checker) checkNextPod() {
 	if objection == nil {
 		return
 	}
-	what, fix, _ := strings.Cut(objection.Message, ". ")
-	fix = cmp.Or(fix, "First let the pod be scheduled, for example by uncordoning its node or by correcting the pod template")
+	fix := cmp.Or(objection.Fix, "First let the pod be scheduled, for example by uncordoning its node or by correcting the pod template")
 	if stop.Data.Ephemeral != "" {
 		fix = "Give the pod template the earlier data directory and mounts again"
 	}
-	ck.found.Add(finding.NextPodFails, finding.Warning, "", what, advice.Do("do not restart any pod. "+fix).That(advice.ChangesTemplate))
+	ck.found.Add(finding.NextPodFails, finding.Warning, "", objection.Problem, advice.Do("do not restart any pod. "+fix).That(advice.ChangesTemplate))
 	ck.found.SetBrief("a new pod could not start")
 }

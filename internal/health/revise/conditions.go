@@ -76,7 +76,7 @@ func (rv *reviser) findBroken() (all []brokenCondition) {
 	if rv.lacksPeerService() {
 		add(brokenCondition{need: advice.Peers, fix: "let the members find their peers"}, always)
 	}
-	add(brokenCondition{need: advice.Login, fix: "correct the password"}, func(f finding.Finding) bool { return f.IsAboutPassword })
+	add(brokenCondition{need: advice.Login, fix: "correct the password"}, isAboutPassword)
 	if rv.state.Quorum.State == tally.QuorumIsLost {
 		add(brokenCondition{need: advice.Quorum, fix: "regain the quorum"}, func(f finding.Finding) bool { return f.Subject == "" })
 	}
@@ -104,7 +104,7 @@ func (rv *reviser) findBroken() (all []brokenCondition) {
 func (rv *reviser) findWorkingTask() (all []brokenCondition) {
 	t, found := rv.FindActiveTask()
 	// Waiting is the next step only while the task can continue.
-	isBlocked := t.NeedsPerson || slices.ContainsFunc(rv.findings, func(f finding.Finding) bool { return f.IsAboutPassword }) || rv.lacksPeerService()
+	isBlocked := t.NeedsPerson || slices.ContainsFunc(rv.findings, isAboutPassword) || rv.lacksPeerService()
 	leave := func(text string, affects func(finding.Finding) bool) {
 		instead := advice.Do(text, rv.rollout("status", t))
 		if isBlocked {
@@ -200,3 +200,5 @@ func (rv *reviser) isNeededForQuorum(name string) bool {
 	q := rv.state.Quorum
 	return isUp && q.Healthy <= q.Needed && q.Healthy < q.Voters
 }
+
+func isAboutPassword(f finding.Finding) bool { return f.IsAboutPassword }

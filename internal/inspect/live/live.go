@@ -320,9 +320,6 @@ type MemberClient struct {
 
 // IsUnreached reports whether the last connection has failed on the way, for example because the member's name was not resolved.
 func (c *MemberClient) IsUnreached() bool {
-	if c.member == nil {
-		return false
-	}
 	ours, failure := c.member.route.Failure()
 	return ours && failure != nil
 }

@@ -5,6 +5,7 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -103,10 +104,8 @@ func (c *Client) ReadScheduleOnClaim(ctx context.Context, cluster model.Key, cla
 
 // keepIn returns the value of --keep in a pod spec that newPod built, or 0 if there is no valid value.
 func keepIn(pod *corev1.PodSpec) int {
-	flags := newArgsParser()
-	keep := flags.Int("keep", 0, "")
-	_ = flags.Parse(pod.Containers[0].Args)
-	return max(0, *keep)
+	keep, _ := strconv.Atoi(flagOf(pod, "keep"))
+	return max(0, keep)
 }
 
 func newArgsParser() *pflag.FlagSet {

@@ -73,26 +73,24 @@ func (c *Client) ReadClaim(ctx context.Context, cluster model.Key) (string, erro
 
 // locationOf returns where a pod saves the snapshots of a cluster, as a value of --from. It returns an empty string for any other pod.
 func locationOf(pod *corev1.PodSpec, cluster string) string {
-	flags := flagsOf(pod)
-	if flags["--cluster"] != cluster || flags["--to"] == "" {
+	to := flagOf(pod, "to")
+	if flagOf(pod, "cluster") != cluster || to == "" {
 		return ""
 	}
 	for _, v := range pod.Volumes {
 		if claim := v.PersistentVolumeClaim; claim != nil && v.Name == "snapshots" {
-			return path.Join("pvc", claim.ClaimName, strings.TrimPrefix(flags["--to"], snapshotDir))
+			return path.Join("pvc", claim.ClaimName, strings.TrimPrefix(to, snapshotDir))
 		}
 	}
-	return flags["--bucket"]
+	return flagOf(pod, "bucket")
 }
 
-// flagsOf returns the flags of the container that saves a snapshot, by name.
-func flagsOf(pod *corev1.PodSpec) map[string]string {
-	flags := map[string]string{}
+// flagOf returns the value of a flag of the container that saves a snapshot. It returns an empty string if the flag is not set.
+func flagOf(pod *corev1.PodSpec, name string) string {
+	flags := newArgsParser()
+	value := flags.String(name, "", "")
 	if i := slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == container }); i >= 0 {
-		for _, arg := range pod.Containers[i].Args {
-			name, value, _ := strings.Cut(arg, "=")
-			flags[name] = value
-		}
+		_ = flags.Parse(pod.Containers[i].Args) // An invalid flag leaves the value empty.
 	}
-	return flags
+	return *value
 }

@@ -40,7 +40,7 @@ func ReportOf(pod *corev1.Pod) (r Report, ok bool) {
 	if end == nil || json.NewDecoder(strings.NewReader(end.Message)).Decode(&r) != nil {
 		return Report{}, false
 	}
-	r.Cluster, r.File = flagsOf(&pod.Spec)["--cluster"], path.Base(r.File)
+	r.Cluster, r.File = flagOf(&pod.Spec, "cluster"), path.Base(r.File)
 	r.Location, r.Started, r.Finished = locationOf(&pod.Spec, r.Cluster), end.StartedAt.UTC(), end.FinishedAt.UTC()
 	return r, r.Revision > 0 && r.Location != ""
 }
