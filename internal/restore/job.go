@@ -188,6 +188,8 @@ type Job struct {
 	AddLog    bool `json:"addLog,omitempty"`
 	// Rehearse is true if the worker starts etcd on the new data, which no member can use afterwards.
 	Rehearse bool `json:"rehearse,omitempty"`
+	// Paced is true if members may be serving, so that the worker must not delay their syncs.
+	Paced bool `json:"paced,omitempty"`
 	// Checkpoints is true if the worker hashes the source, so that the source can be compared with other copies. That reads every value.
 	Checkpoints bool `json:"checkpoints,omitempty"`
 	// Ends lists the last revisions of those copies, at which the source is hashed too. Indexes lists their last requests.

@@ -28,6 +28,12 @@ func (v *View) IsReturn() bool { return v.AllowDowntime && AllowsReturn(v.Reques
 // StopsQuorum reports whether the task is a return whose cluster serves, or has served during the survey.
 func (v *View) StopsQuorum() bool { return v.IsReturn() && v.HasAnyServed() }
 
+// BuildsBesideClients reports whether the new data is built on the nodes of members that may be serving. All disks of a node can share one limit,
+// so such a build is paced (safety.RuleHarmlessChecks).
+func (v *View) BuildsBesideClients() bool {
+	return v.IsRehearsal() || (v.StopsQuorum() && !v.HasStoppedMembers())
+}
+
 // AsReturn returns the View of the return that a refusal advises.
 func (v *View) AsReturn() *View {
 	advised := *v

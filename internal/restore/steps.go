@@ -50,7 +50,8 @@ const (
 	ForgetPod step.Name = "ForgetPod"
 	// RebuildSource tells the sender's Maker to build the new data, or creates that Maker.
 	RebuildSource step.Name = "RebuildSource"
-	// RebuildTargets does the same for the other Makers. The step's argument is the sender's address, or is empty if a Maker is missing.
+	// RebuildTargets does the same for the other Makers, or only for the step's member. The step's argument is the sender's address, or is
+	// empty if a Maker is missing.
 	RebuildTargets step.Name = "RebuildTargets"
 	// CheckEmptyVolumes creates workers that read the old volumes which seem to be empty.
 	CheckEmptyVolumes step.Name = "CheckEmptyVolumes"

@@ -325,8 +325,8 @@ mutants:
 - rule: 12
   description: a restore passes its point of no return without the helper pod's report
   file: internal/restore/decide/phase_rebuilding.go
-  old: 'case !hasBuiltData(sender.Maker) ||'
-  new: 'case !sender.Maker.Ready ||'
+  old: 'case !hasBuiltData(sender.Maker):'
+  new: 'case !sender.Maker.Ready:'
   tests:
   - {package: ./internal/restore/decide, run: '^TestReadySenderWithoutReport$'}
 - rule: 12

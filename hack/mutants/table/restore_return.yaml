@@ -70,3 +70,10 @@ mutants:
   new: 'isStuck(v, m)'
   tests:
   - {package: ./internal/restore/decide, run: '^TestChangedTemplate$'}
+- rule: 25
+  description: a return writes all new volumes at once while the members serve
+  file: internal/restore/decide/phase_rebuilding.go
+  old: 'len(waiting) < maxPacedCopies(v)'
+  new: 'true'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestReturnPacesItsBuild$'}

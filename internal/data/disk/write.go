@@ -14,7 +14,15 @@ const (
 	// writebackSize is the number of bytes after which writeback starts. Smaller files, such as WAL segments, may be deleted before they
 	// reach the disk.
 	writebackSize = 64 << 20
+	// PacedSyncSize is how much is written between two syncs while etcd is running. If the volumes share a disk or a link, etcd's syncs
+	// queue behind these syncs.
+	PacedSyncSize = 2 << 20
 )
+
+type pacedKey struct{}
+
+// WithPace returns a context in which Write and Update sync after every PacedSyncSize bytes.
+func WithPace(ctx context.Context) context.Context { return context.WithValue(ctx, pacedKey{}, true) }
 
 // Write writes a large file, and fails when the context ends. Writeback runs in the background, so that little work is left for Sync. The
 // caller must still call Sync.
@@ -45,7 +53,10 @@ func (w *writer) Write(p []byte) (int, error) {
 		return 0, err
 	}
 	n, err := w.file.Write(p)
-	if w.dirty += n; w.dirty >= writebackSize {
+	switch w.dirty += n; {
+	case w.dirty >= PacedSyncSize && w.ctx.Value(pacedKey{}) != nil:
+		err, w.dirty = errors.Join(err, w.file.Sync()), 0
+	case w.dirty >= writebackSize:
 		startWriteback(w.file)
 		w.dirty = 0
 	}

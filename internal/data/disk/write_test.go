@@ -57,3 +57,18 @@ func TestUpdate(t *testing.T) {
 		}
 	}
 }
+
+// A paced writer leaves less than PacedSyncSize bytes for the next sync.
+func TestPace(t *testing.T) {
+	for ctx, want := range map[context.Context]int{t.Context(): 5 * blockSize, WithPace(t.Context()): blockSize} {
+		f, err := os.Create(filepath.Join(t.TempDir(), "db"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		w := &writer{ctx: ctx, file: f}
+		err = errors.Join(copyInBlocks(w, bytes.NewReader(make([]byte, 5*blockSize))), f.Close())
+		if err != nil || w.dirty != want {
+			t.Errorf("got %d bytes that are not synced and the error %v, want %d bytes", w.dirty, err, want)
+		}
+	}
+}

@@ -48,7 +48,9 @@ func Receive(ctx context.Context, listener net.Listener, file string) (unalarmed
 		w.WriteHeader(http.StatusNoContent)
 		once.Do(func() { unalarmed = r.Header.Get(noAlarmHeader) == "true"; close(received) })
 	})
-	server := &http.Server{Handler: mux, ReadHeaderTimeout: idle}
+	// The handler writes with the pace of the context.
+	base := func(net.Listener) context.Context { return context.WithoutCancel(ctx) }
+	server := &http.Server{Handler: mux, ReadHeaderTimeout: idle, BaseContext: base}
 	go func() {
 		select {
 		case <-received:

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
 )
 
 const (
@@ -21,8 +23,6 @@ const (
 	chunkSize = 256 << 10
 	// flushSize bounds the dirty pages, which count as the pod's memory.
 	flushSize = 32 << 20
-	// pacedFlushSize applies while etcd is running. If the volumes share a disk or a link, etcd's syncs queue behind the copier's syncs.
-	pacedFlushSize = 2 << 20
 	// unknown is the hash of a block that was not read from the target yet.
 	unknown = 0
 )
@@ -90,7 +90,7 @@ func readBlocks(from io.ReaderAt, chunk *[chunkSize]byte, e extent) ([]byte, err
 func (f *file) update(ctx context.Context, p *pass, source, target *os.File) error {
 	flush := int64(flushSize)
 	if p.pace != nil && p.pace.rate > 0 {
-		flush = pacedFlushSize
+		flush = disk.PacedSyncSize
 		noReadAhead(source)
 	}
 	for window := int64(0); window < f.size; window += flush {

@@ -190,7 +190,7 @@ func (w *world) take(s step.Step) {
 		w.Rehearsal = &v1alpha1.RestoreRehearsal{Backup: "b", Revision: 150, Keys: new(int64(7)), DurationSeconds: new(int64(60))}
 	case restore.RebuildTargets:
 		each(func(m *restore.Member) {
-			if !m.Maker.IsSender {
+			if !m.Maker.IsSender && cmp.Or(s.Member, m.Name) == m.Name {
 				m.Maker = restore.Worker{Exists: true, Done: true, Work: restore.Build}
 			}
 		})

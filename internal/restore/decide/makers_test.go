@@ -1,7 +1,9 @@
 package decide
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -173,6 +175,50 @@ func TestMakersStartDuringSurvey(t *testing.T) {
 		w.Members[0].Reader.Done, w.Members[1].Reader.Done = true, true
 		if steps, d := w.tryTransfer(restore.Worker{Exists: true, Ready: true}); d.Kind != decision.KindDone || !slices.Contains(steps, "RebuildSource main-1") {
 			t.Errorf("after a wrong guess: got the steps %q, and then %q", steps, d.Message)
+		}
+	}
+}
+
+// While the members serve, only a minority of the new volumes is written at a time.
+func TestReturnPacesItsBuild(t *testing.T) {
+	const address = "10.0.0.1"
+	idle := restore.Worker{Exists: true, Work: restore.Try, Sender: address}
+	copying := restore.Worker{Exists: true, Work: restore.Build, Sender: address}
+	done := restore.Worker{Exists: true, Work: restore.Build, Done: true}
+	for name, c := range map[string]struct {
+		serves, isBuilt bool
+		targets         []restore.Worker
+		want            string
+	}{
+		"the sender builds alone":      {true, false, []restore.Worker{idle, idle}, "Rebuilding"},
+		"one of three copies":          {true, true, []restore.Worker{idle, idle}, "RebuildTargets main-1"},
+		"the second waits":             {true, true, []restore.Worker{copying, idle}, "Rebuilding"},
+		"the second follows":           {true, true, []restore.Worker{done, idle}, "RebuildTargets main-2"},
+		"a lost pod waits too":         {true, true, []restore.Worker{copying, {}}, "Rebuilding"},
+		"two of five copy":             {true, true, []restore.Worker{copying, idle, idle, idle}, "RebuildTargets main-2"},
+		"the third of five waits":      {true, true, []restore.Worker{copying, copying, idle, idle}, "Rebuilding"},
+		"the only other member":        {true, true, []restore.Worker{idle}, "RebuildTargets main-1"},
+		"without clients, all copy":    {false, false, []restore.Worker{idle, idle}, "RebuildTargets"},
+		"all data is complete at last": {true, true, []restore.Worker{done, done}, ""},
+	} {
+		data := []v1alpha1.RestoreData{sound("main-0", 7, 100)}
+		for i := range c.targets {
+			data = append(data, sound(fmt.Sprint("main-", i+1), 7, 100))
+		}
+		w := oneHistory(data...)
+		w.Request.Source, w.AllowDowntime, w.Data = v1alpha1.RestoreFromFile, true, data
+		w.Live["main-0"] = restore.Live{Serves: c.serves}
+		w.Members[0].Maker = restore.Worker{Exists: true, Running: true, IsSender: true, Work: restore.Build, Address: address}
+		w.Members[0].Maker.Made.Source = c.isBuilt
+		for i, target := range c.targets {
+			w.Members[i+1].Maker = target
+		}
+		got := ""
+		if d := buildData(&w.View); d != nil {
+			got = strings.TrimSpace(d.Reason + " " + d.Step.Member)
+		}
+		if got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}
 }

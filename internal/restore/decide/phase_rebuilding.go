@@ -12,6 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // decideRebuilding waits until all members have stopped, and then builds the new data. The old volumes are only read.
@@ -98,13 +99,22 @@ func buildData(v *restore.View) *decision.Decision {
 			waiting = append(waiting, strings.TrimSuffix(m.Name+": "+w.Message, ": "))
 		}
 	}
-	// The other Makers start while the sender works.
+	due := slices.Concat(missing, idle)
 	switch address := sender.Maker.Address; {
-	case len(missing) > 0 && address != "":
-		return restore.Act(restore.RebuildTargets, "", "", "make the new data of %s", strings.Join(slices.Concat(missing, idle), ", "))
-	case len(idle) > 0 && address != "":
+	case address == "" && len(due) > 0:
+		return awaitSender(v1alpha1.TaskReasonRebuilding, "making the new data of "+sender.Name, sender.Maker)
+	case v.BuildsBesideClients():
+		if len(due) > 0 && hasBuiltData(sender.Maker) && len(waiting) < maxPacedCopies(v) {
+			return startTarget(v.FindMember(due[0]), address)
+		}
+	// The other Makers start while the sender works.
+	case len(missing) > 0:
+		return restore.Act(restore.RebuildTargets, "", "", "make the new data of %s", strings.Join(due, ", "))
+	case len(idle) > 0:
 		return restore.ActWithArgument(restore.RebuildTargets, address, "make the new data of %s", strings.Join(idle, ", "))
-	case !hasBuiltData(sender.Maker) || len(missing)+len(idle) > 0:
+	}
+	switch {
+	case !hasBuiltData(sender.Maker):
 		return awaitSender(v1alpha1.TaskReasonRebuilding, "making the new data of "+sender.Name, sender.Maker)
 	case len(waiting) > 0:
 		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonRebuilding, "copying the new data to the members' new volumes: %s", strings.Join(waiting, "; "))
@@ -119,5 +129,17 @@ func startSender(v *restore.View, sender restore.Member) *decision.Decision {
 	}
 	d := restore.Act(restore.RebuildSource, sender.Name, "", "make a new cluster from %s, with every write of its WAL", datasource.Name(v))
 	d.Step.Argument = sender.Maker.Address // A request to an existing pod does not count as the creation of a pod.
+	return d
+}
+
+// maxPacedCopies returns how many new volumes may be written at a time while the members serve. As in a roll, a quorum keeps its speed.
+func maxPacedCopies(v *restore.View) int { return max(1, len(v.Members)-model.Quorum(len(v.Members))) }
+
+// startTarget tells one member's Maker to copy the sender's data, or creates that Maker.
+func startTarget(m *restore.Member, senderAddress string) *decision.Decision {
+	d := restore.Act(restore.RebuildTargets, m.Name, "", "make the new data of %s", m.Name)
+	if m.Maker.Exists {
+		d.Step.Argument = senderAddress
+	}
 	return d
 }

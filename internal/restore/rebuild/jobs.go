@@ -53,7 +53,7 @@ type Pod struct {
 // BuildSource creates the data of the sender's member, and offers the database on the server. prepare is called with the data directory before
 // other pods can fetch the database.
 func (p *Pod) BuildSource(ctx context.Context, server *transfer.Server, prepare func(dir string) error) (made restore.Made, err error) {
-	made, dir, err := p.buildFromSource(ctx)
+	made, dir, err := p.buildFromSource(p.withPace(ctx))
 	if err != nil {
 		return made, p.markFinal(err)
 	}
@@ -63,6 +63,14 @@ func (p *Pod) BuildSource(ctx context.Context, server *transfer.Server, prepare 
 	}
 	made.Digest, err = server.Offer(ctx, databaseIn(dir))
 	return made, err
+}
+
+// withPace returns the context for writing large files.
+func (p *Pod) withPace(ctx context.Context) context.Context {
+	if p.Job.Paced {
+		return disk.WithPace(ctx)
+	}
+	return ctx
 }
 
 func (p *Pod) buildFromSource(ctx context.Context) (made restore.Made, dir string, err error) {
@@ -142,7 +150,7 @@ func (p *Pod) BuildTarget(ctx context.Context, address string) (made restore.Mad
 	made, dir, err = p.buildOnce(ctx, func(work string, report *restore.Made) (err error) {
 		file := filepath.Join(work, "db")
 		_ = os.Rename(p.draft(), file) // Without a draft, every block is fetched.
-		if report.Digest, err = transfer.Fetch(ctx, address, config, file); err != nil {
+		if report.Digest, err = transfer.Fetch(p.withPace(ctx), address, config, file); err != nil {
 			return err
 		}
 		target, err := p.target(file)

@@ -171,7 +171,7 @@ func (p *Pod) Fetch(ctx context.Context, dir string) error {
 	if err := errors.Join(os.MkdirAll(dir, 0o755), os.RemoveAll(file)); err != nil {
 		return err
 	}
-	if err := errors.Join(copyFile(ctx, kept, file), os.WriteFile(file+choiceSuffix, text, 0o600)); err != nil {
+	if err := errors.Join(copyFile(p.withPace(ctx), kept, file), os.WriteFile(file+choiceSuffix, text, 0o600)); err != nil {
 		return err
 	}
 	return errors.Join(os.Chmod(file, 0o644), os.Chmod(file+choiceSuffix, 0o644))

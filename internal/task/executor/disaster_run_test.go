@@ -267,7 +267,7 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 		case step.Name == restore.CheckEmptyVolumes, step.Name == restore.PrepareSurvey:
 			t.Status.Steps = append(t.Status.Steps, v1alpha1.TaskStep{Name: string(step.Name), RecordedAt: v1alpha1.MicroTime{Time: time.Unix(1, 0)}})
 		case step.Name == restore.RebuildTargets:
-			each("", func(m *restore.Member) {
+			each(step.Member, func(m *restore.Member) {
 				if !m.Maker.IsSender {
 					m.Maker = restore.Worker{Exists: true, Done: true, Work: restore.Build}
 				}

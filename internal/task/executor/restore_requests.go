@@ -125,7 +125,7 @@ func (e *restoreEngine) rebuildSource(ctx context.Context, step step.Step) error
 	})
 }
 
-func (e *restoreEngine) rebuildTargets(ctx context.Context, _ step.Step) error {
+func (e *restoreEngine) rebuildTargets(ctx context.Context, step step.Step) error {
 	jobs, err := e.jobs()
 	if err != nil {
 		return err
@@ -133,7 +133,7 @@ func (e *restoreEngine) rebuildTargets(ctx context.Context, _ step.Step) error {
 	sender := datasource.Sender(&e.view)
 	var requests []restore.Request
 	for _, job := range jobs {
-		if job.Member.Name != sender.Name {
+		if name := job.Member.Name; name != sender.Name && (step.Member == "" || step.Member == name) {
 			requests = append(requests, restore.Request{Work: restore.Build, Job: job, Sender: sender.Maker.Address})
 		}
 	}
@@ -174,6 +174,7 @@ func (e *restoreEngine) commonJob() (restore.Job, error) {
 		job.BootstrapToken = e.t.Status.Restore.BootstrapToken
 	}
 	job.AllowLoss, job.Rehearse = ptr.Deref(e.view.Request.AllowDataLoss, false), e.view.IsRehearsal()
+	job.Paced = e.view.BuildsBesideClients()
 	if !datasource.IsExternal(&e.view) {
 		source, ok := datasource.MemberData(&e.view), false
 		if source == nil {
