@@ -91,6 +91,13 @@ func TestLastStepOfPairs(t *testing.T) {
 			{Level: model.LogWarning, Time: now.Add(-time.Minute), Text: "apply request took too long", Took: 2 * time.Second, Repeats: 50},
 		}}}
 	}
+	distrustfulThenSilent := func(c *model.Cluster) {
+		slowThenSilent(c)
+		c.Members[2].Logs[0].Entries[0] = model.LogEntry{
+			Level: model.LogWarning, Time: now.Add(-time.Minute), Repeats: 20, Peer: model.LoggedPeer{ID: "a1"},
+			Text: "prober detected unhealthy status: tls: failed to verify certificate: x509: certificate signed by unknown authority",
+		}
+	}
 	hangBesideCrashes := func(c *model.Cluster) {
 		for i := range c.Members {
 			hangs(i, `{"level":"info","msg":"restore consistentIndex"}`)(c)
@@ -161,6 +168,7 @@ func TestLastStepOfPairs(t *testing.T) {
 		"a hang, and two crashes":                     {byPods(3, servingAll, hangBesideCrashes), "does not recognize the cause", "hangs"},
 		"all volumes lost, and two crashes":           {byPods(3, servingAll, emptyAndCrashing), "set replicas to 0", "replace"},
 		"a member that was slow, and hangs":           {byPods(3, servingAll, slowThenSilent), "kubectl delete pod main-2", "roll-volumes"},
+		"a corrected certificate, and a hang":         {byPods(3, servingAll, distrustfulThenSilent), "kubectl delete pod main-2", "certificate"},
 		"an alarm, and a hang that is only published": {byPods(3, publishedHang), "kubectl delete pod main-2", "reach each other"},
 		"a wrong certificate, and a new pod":          {byPods(3, servingAll, rejected), "certificates of one CA", "endpoint health"},
 	} {

@@ -22,8 +22,8 @@ func (dg *Diagnoser) isRefuted(m model.Member, c Clue) bool {
 	case alarm != "":
 		// A member responds despite an alarm, so the alarm does not explain its silence. The members that respond report the alarm.
 		return dg.isDisarmedSince(m, alarm, c) || dg.MayHang(m) || (alarm == "NOSPACE" && cannotRead(m))
-	case dg.hasFallenSilentSince(m, c) && matchesAnyCause(c.Text, PeersUnreachable, NamesUnresolved, NoQuorum, SlowDisk):
-		// A member that was still cut off or slow would have repeated the message.
+	case dg.hasFallenSilentSince(m, c) && isRepeatedWhileTrue(c):
+		// A member that still had the fault would have repeated the message.
 		return true
 	case dg.hasCertificateErrorEnded(c):
 		return true
@@ -57,6 +57,13 @@ func (dg *Diagnoser) isRefuted(m model.Member, c Clue) bool {
 		}) && !hasKnownCause(c.Text)
 	}
 	return false
+}
+
+// isRepeatedWhileTrue reports whether etcd logs a message again and again while its cause lasts. That is true of every failed connection
+// to a peer.
+func isRepeatedWhileTrue(c Clue) bool {
+	isAboutPeerCertificate := c.Peer.ID != "" && isAboutCertificate(c.Text)
+	return isAboutPeerCertificate || matchesAnyCause(c.Text, PeersUnreachable, NamesUnresolved, NoQuorum, SlowDisk)
 }
 
 // cannotRead reports whether a running member has failed a linearizable read. The alarm NOSPACE stops only writes.
