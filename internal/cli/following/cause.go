@@ -28,7 +28,7 @@ const (
 type causeWatch struct {
 	// diagnose returns the cause and the steps, or empty strings.
 	diagnose func(context.Context, model.Key) (cause, steps string)
-	// due is when the cluster is evaluated next. It is zero while the task needs no person.
+	// due is when the cluster is evaluated next. It is zero until the task first needs a person.
 	due time.Time
 	// shown has the steps that were printed last.
 	shown string
@@ -38,7 +38,7 @@ type causeWatch struct {
 func (w *causeWatch) check(ctx context.Context, t *v1alpha1.EtcdMemberTask, now time.Time) string {
 	switch {
 	case w.diagnose == nil || !ptr.Deref(t.Status.NeedsPerson, false):
-		w.due = time.Time{}
+		// The time stays, because a member that runs for a while before each crash needs a person only now and then.
 	case w.due.IsZero():
 		w.due = now.Add(firstDiagnosisAfter)
 	case !now.Before(w.due):

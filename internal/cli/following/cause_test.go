@@ -19,7 +19,7 @@ func TestCauseIsShownOnce(t *testing.T) {
 	var shown []string
 	waiting := &v1alpha1.EtcdMemberTask{}
 	for second := range int64(150) {
-		waiting.Status.NeedsPerson = new(second >= 60)
+		waiting.Status.NeedsPerson = new(second >= 60 && second%10 < 5)
 		if line := w.check(t.Context(), waiting, time.Unix(second, 0)); line != "" {
 			shown = append(shown, line)
 		}

@@ -8,26 +8,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // This file reduces a pod's status to what decisions need: whether etcd is starting, running or failing permanently. A task changes failed
 // members first, and advises a repair instead of waiting for a crash loop to end.
-
-const (
-	crashLoop = "CrashLoopBackOff"
-	// manyCrashes is the number of restarts that take the kubelet more than two minutes.
-	manyCrashes = 5
-)
-
-// singleRestartTime is how long a single crash may keep a pod unready before earlier restarts count as a crash loop.
-const singleRestartTime = 20 * time.Second
-
-// lastingWaitReasons lists the reasons of a waiting container that do not go away without a fix.
-var lastingWaitReasons = map[string]bool{
-	crashLoop: true, "RunContainerError": true, "ImagePullBackOff": true, "ErrImagePull": true, "CreateContainerConfigError": true,
-}
 
 func (b *viewBuilder) buildPod(m *model.Member) view.Pod {
 	from, ok := m.PodState.Get()
@@ -38,10 +25,10 @@ func (b *viewBuilder) buildPod(m *model.Member) view.Pod {
 		Exists: true, UID: from.UID, Node: from.Node, Ready: from.Ready == "True", Terminating: !from.Deleting.IsZero(),
 		Pending: from.Phase == "Pending", Message: cmp.Or(from.Message, from.Reason, from.Stuck()), Age: b.Now.Sub(from.Created), Class: view.PodAlive,
 	}
-	switch c := from.Etcd; {
-	case c.State == "Terminated", c.State == "Waiting" && lastingWaitReasons[c.Reason], from.Phase == "Failed", from.Phase == "Succeeded":
+	switch {
+	case safety.IsEtcdDead(from):
 		p.Class = view.PodDead
-	case c.State == "Waiting", from.Phase == "Pending":
+	case from.Etcd.State == "Waiting", from.Phase == "Pending":
 		p.Class = view.PodStarting
 	}
 	p.StartedAgainAt = slices.MaxFunc([]time.Time{from.Created, from.Etcd.Last.Time}, time.Time.Compare)
@@ -49,9 +36,7 @@ func (b *viewBuilder) buildPod(m *model.Member) view.Pod {
 	if !p.Ready && !from.ReadySince.IsZero() {
 		p.UnreadyFor = b.Now.Sub(from.ReadySince)
 	}
-	// The kubelet reports CrashLoopBackOff only for a part of each loop. In between, the container is terminated or runs briefly.
-	isBetweenCrashes := p.UnreadyFor > singleRestartTime && (p.Class == view.PodDead || hasJustCrashed(from.Etcd, b.Now))
-	p.CrashLoops = (from.Etcd.Reason == crashLoop || isBetweenCrashes) && from.Etcd.Restarts >= manyCrashes
+	p.CrashLoops = safety.IsCrashLooping(from, b.Now)
 	for _, c := range []model.Container{from.Init, from.Etcd, from.Other} {
 		p.LacksImage, p.LacksConfig = p.LacksImage || model.IsPullFailure(c.Reason), p.LacksConfig || c.Reason == "CreateContainerConfigError"
 	}
@@ -96,7 +81,7 @@ func (b *viewBuilder) addRestartFacts(m *view.Member, from *model.Member) {
 	down := m.Pod.Exists && !m.Pod.Pending && !m.Pod.Ready && !m.Answers
 	grows := b.Storage.Copy && from.Claim.Known() && b.deriveTarget().size > from.Claim.Value.Requested
 	// A member with a full volume cannot become healthy until the volume is larger. OutOfRoom lets the task copy that member anyway.
-	m.OutOfRoom = down && grows && (crashes || hasJustCrashed(from.PodState.Value.Etcd, b.Now))
+	m.OutOfRoom = down && grows && (crashes || safety.HasJustCrashed(from.PodState.Value.Etcd, b.Now))
 }
 
 // addProvisionalTime adds for how long the member's start script may still restart etcd.
@@ -112,9 +97,4 @@ func (b *viewBuilder) addProvisionalTime(m *view.Member, from *model.Member) {
 	if pod.Etcd.Restarts == 0 && isCreatedWithSet(pod.Created) && isCreatedWithSet(from.Claim.Value.Created) {
 		m.ProvisionalUntil = pod.Etcd.Since.Add(model.ShortProvisionalStart)
 	}
-}
-
-// hasJustCrashed reports whether a container runs only because the kubelet is trying it again.
-func hasJustCrashed(c model.Container, now time.Time) bool {
-	return c.Restarts > 1 && now.Sub(c.Since) < 10*time.Second
 }

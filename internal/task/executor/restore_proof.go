@@ -41,6 +41,9 @@ func liveStateOf(m *model.Member, objects *restore.Objects, now time.Time) resto
 		l.Listed = append(l.Listed, entry.ID)
 	}
 	slices.Sort(l.Listed)
+	if safety.IsCrashLooping(pod, now) {
+		l.Stuck = cmp.Or(l.Stuck, "container "+pod.Etcd.Name+" keeps exiting")
+	}
 	if pod.Phase == "Pending" {
 		l.Stuck = cmp.Or(l.Stuck, pod.Message)
 	}

@@ -153,3 +153,24 @@ func TestOnlyLongRunningMemberIsSilent(t *testing.T) {
 		}
 	}
 }
+
+// The kubelet shows CrashLoopBackOff only for a part of each loop.
+func TestCrashLoopIsStuckThroughout(t *testing.T) {
+	now := time.Unix(1e9, 0)
+	for name, c := range map[string]struct {
+		etcd    model.Container
+		isStuck bool
+	}{
+		"waits":           {model.Container{State: "Waiting", Reason: "CrashLoopBackOff", Restarts: 9}, true},
+		"has exited":      {model.Container{State: "Terminated", Restarts: 9}, true},
+		"runs briefly":    {model.Container{State: "Running", Since: now.Add(-time.Second), Restarts: 9}, true},
+		"has recovered":   {model.Container{State: "Running", Since: now.Add(-time.Minute), Restarts: 9}, false},
+		"has exited once": {model.Container{State: "Terminated", Restarts: 1}, false},
+	} {
+		pod := model.Pod{Phase: "Running", Ready: "False", ReadySince: now.Add(-time.Hour), Etcd: c.etcd}
+		m := &model.Member{PodState: model.Known(pod, model.SourceWorkload, now)}
+		if got := liveStateOf(m, &restore.Objects{}, now).Stuck; (got != "") != c.isStuck {
+			t.Errorf("%s: got %q, want stuck to be %t", name, got, c.isStuck)
+		}
+	}
+}
