@@ -70,6 +70,9 @@ func (ev *Evaluator) findBlocker(m model.Member) blocker {
 		return blocker{"finalizer " + claim.Finalizer + " blocks the deletion of the old PVC", claim.Name + " has been Terminating" + ev.DescribeDuration(claim.Deleting), ev.advisor.Volumes.ReleaseClaim(claim)}
 	}
 	for _, c := range append([]model.Claim{claim}, m.OtherClaims...) {
+		if c.Phase == "Lost" {
+			return blocker{"the volume of PVC " + c.Name + " no longer exists", "", advice.Do("follow the finding about that PVC").That(advice.Refers)}
+		}
 		// With WaitForFirstConsumer, a PVC is Pending because its pod is. Blame the PVC only if an event or the scheduler does.
 		if c.Phase == "Pending" && (c.Trouble.Reason != "" || strings.Contains(said, "unbound") || strings.Contains(said, "volumes to bind")) {
 			why, next := ev.advisor.Volumes.ExplainUnboundClaim(c)
