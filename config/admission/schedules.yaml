@@ -1,6 +1,6 @@
-# For the annotation etcdmember.github.io/defrag-schedule, the controller creates tasks with the controller's own permissions. Therefore,
-# setting or changing the annotation requires the same verb as creating such a task. An existing schedule stays in force, and anyone who can
-# edit the workload can remove the schedule.
+# For the annotations etcdmember.github.io/defrag-schedule and etcdmember.github.io/replace-after, the controller creates tasks with the
+# controller's own permissions. Therefore, setting or changing such an annotation requires the same verb as creating such a task. An existing
+# annotation stays in force, and anyone who can edit the workload can remove the annotation.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -23,16 +23,29 @@ spec:
   matchConditions:
   - name: sets-a-schedule
     expression: >-
-      object.metadata.?annotations[?'etcdmember.github.io/defrag-schedule'].orValue('') != '' && (oldObject == null ||
-      oldObject.metadata.?annotations[?'etcdmember.github.io/defrag-schedule'].orValue('') != object.metadata.annotations['etcdmember.github.io/defrag-schedule'])
+      ['etcdmember.github.io/defrag-schedule', 'etcdmember.github.io/replace-after'].exists(k,
+      object.metadata.?annotations[?k].orValue('') != '' &&
+      (oldObject == null || oldObject.metadata.?annotations[?k].orValue('') != object.metadata.annotations[k]))
   variables:
+  - name: changed
+    expression: >-
+      ['etcdmember.github.io/defrag-schedule', 'etcdmember.github.io/replace-after'].filter(k,
+      object.metadata.?annotations[?k].orValue('') != '' &&
+      (oldObject == null || oldObject.metadata.?annotations[?k].orValue('') != object.metadata.annotations[k]))
   - name: rights
     expression: authorizer.group('druid.gardener.cloud').resource('etcdmembertasks').namespace(request.namespace)
   validations:
   # The controller keeps the annotations when recreating a StatefulSet.
-  - expression: variables.rights.check('defragment').allowed() || variables.rights.check('control').allowed()
+  - expression: >-
+      !('etcdmember.github.io/defrag-schedule' in variables.changed) ||
+      variables.rights.check('defragment').allowed() || variables.rights.check('control').allowed()
     reason: Forbidden
     message: to set annotation etcdmember.github.io/defrag-schedule requires the verb defragment on etcdmembertasks.druid.gardener.cloud; see ClusterRole etcdmember-operator-restricted
+  - expression: >-
+      !('etcdmember.github.io/replace-after' in variables.changed) ||
+      variables.rights.check('replace').allowed() || variables.rights.check('control').allowed()
+    reason: Forbidden
+    message: to set annotation etcdmember.github.io/replace-after requires the verb replace on etcdmembertasks.druid.gardener.cloud; see ClusterRole etcdmember-operator-restricted
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -157,6 +157,15 @@ spec:
         summary: "EtcdMemberTask {{ $labels.namespace }}/{{ $labels.task }} is stalled"
         description: "The task has made no progress within its deadline, and no other task can start on {{ $labels.cluster }}. Details: kubectl etcdmember rollout status task/{{ $labels.task }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/TaskStalled.md
+    - alert: EtcdAutomaticReplacementStopped
+      expr: max by (namespace, cluster, kind) (etcdmember_finding{code="AutomaticReplacementStopped"}) == 1
+      for: 1m
+      keep_firing_for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "the controller no longer replaces a lost member of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }}"
+        description: "An automatic replacement has failed or was aborted, or the order is invalid. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/AutomaticReplacementStopped.md
     - alert: EtcdMemberControllerAbsent
       expr: absent(etcdmember_controller_active == 1)
       for: 10m

@@ -21,11 +21,11 @@ rules:
   resources: [etcdmembers/status]
   verbs: [patch]
 # The controller runs tasks, protects them with a finalizer, and deletes expired tasks. The verb control permits writing a task's status and
-# the Lease that locks a cluster. The controller creates tasks only for a defragmentation schedule, and for the actions Archive,
-# Defragment and RollVolume.
+# the Lease that locks a cluster. The controller creates tasks only for a defragmentation schedule, for a standing order to replace a
+# lost member, and for the actions Archive, Defragment and RollVolume.
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembertasks]
-  verbs: [get, list, watch, create, patch, delete, control, defragment, archive, rollVolumes]
+  verbs: [get, list, watch, create, patch, delete, control, defragment, replace, archive, rollVolumes]
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembertasks/status]
   verbs: [patch, update]

@@ -29,6 +29,8 @@ type period struct {
 	change               func(ordinal int, s *memberStatus)
 	task                 v1alpha1.TaskPhase
 	isStalled, isStandby bool
+	// annotations are those of the StatefulSet.
+	annotations map[string]string
 }
 
 // scrape returns what the controller exports during the period.
@@ -45,7 +47,9 @@ func (p period) scrape(t *testing.T) string {
 			p.change(i, &members[i].Status)
 		}
 	}
-	r.cache = withMembers{oneSet{set: keptStatefulSet(replicas)}, members}
+	set := keptStatefulSet(replicas)
+	set.Annotations = p.annotations
+	r.cache = withMembers{oneSet{set: set}, members}
 	if p.task != "" {
 		task := v1alpha1.EtcdMemberTask{Namespace: "n", Name: "roll"}
 		task.Spec.ClusterRef, task.Spec.Config.RollPods, task.Status.Phase = members[0].Spec.ClusterRef, &v1alpha1.RollPods{}, p.task
@@ -162,6 +166,11 @@ func alertStories() map[string]alertStory {
 		"a paused task":   {fires: "Degraded", periods: []period{{minutes: 17, from: 2, change: down, task: v1alpha1.TaskPaused}}},
 		"a stalled task":  {fires: "Degraded TaskStalled", periods: []period{{minutes: 17, from: 2, change: down, task: v1alpha1.TaskWaiting, isStalled: true}}},
 		"no controller":   {fires: "MemberControllerAbsent", periods: []period{{minutes: 12, isStandby: true}}},
+
+		"a standing order": {periods: []period{{minutes: 5, annotations: map[string]string{v1alpha1.AnnotationReplaceAfter: "10m"}}}},
+		"a stopped order": {fires: "AutomaticReplacementStopped", periods: []period{{minutes: 3, annotations: map[string]string{
+			v1alpha1.AnnotationReplaceAfter: "10m", v1alpha1.AnnotationReplaceRecord: `{"stopped":"task/x was deleted"}`,
+		}}}},
 
 		"all members down": lasting(7, "QuorumLost Unhealthy", down),
 		"no status":        lasting(17, "QuorumUnknown Unknown", unpublished),

@@ -71,6 +71,7 @@ func (o Options) parts(mgr manager.Manager, shared core.Shared) []core.Part {
 			&scheduleReconciler{},
 			&reportKeeper{},
 			&defragScheduler{},
+			&orderReconciler{querier: observer.Asker},
 		)
 	}
 	return parts

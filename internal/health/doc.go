@@ -22,6 +22,7 @@
 //	quorum        counts the votes
 //	revise        removes superseded findings, sorts the rest, withholds harmful advice, and chooses the next step
 //	verdict       derives the verdict and its explanation
+//	automatic     decides from the final findings whether a standing order replaces a member
 //	drain         decides from finished reports whether a node may be drained
 //
 // The packages from memberhealth to verdict are the stages. The first stages take turns, because each needs results of the others:
@@ -32,4 +33,5 @@
 //  5. membership infers what logs and flags say about the member list.
 //  6. quorum counts the votes. Then checks.AfterQuorum run.
 //  7. revise adds the finding about the quorum and revises all findings. Then verdict summarizes them.
+//  8. automatic adds a notice about the standing order, which changes neither the verdict nor the next step.
 package health

@@ -3,6 +3,7 @@ package health
 import (
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/automatic"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/checks"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
@@ -51,8 +52,9 @@ type pipeline struct {
 	comparer  membership.Comparer
 	checker   checks.Checker
 
-	state    tally.Cluster
-	findings []finding.Finding
+	state       tally.Cluster
+	findings    []finding.Finding
+	replacement automatic.Replacement
 }
 
 func newPipeline(c model.Cluster, o Options) *pipeline {
@@ -95,6 +97,10 @@ func (p *pipeline) run() verdict.Summary {
 	p.findings = verdict.AddFailedQuery(p.facts, p.findings)
 	summary := verdict.Summarize(p.facts, &count, p.findings)
 	verdict.WithholdHealth(p.facts, &p.state, summary.Verdict)
+
+	var notices []finding.Finding
+	p.replacement, notices = automatic.Decide(p.diagnoser, p.findings)
+	p.add(notices)
 	return summary
 }
 

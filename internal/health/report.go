@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/automatic"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/tally"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
@@ -41,6 +42,8 @@ type Report struct {
 	StoppedByHand []string
 	// BlamesPassword is true if a finding says that the password is wrong.
 	BlamesPassword bool
+	// Replacement is what the cluster's standing order does about a member that is down.
+	Replacement automatic.Replacement
 	// At is the time against which ages were measured.
 	At time.Time
 
@@ -104,7 +107,7 @@ func (p *pipeline) buildReport(s verdict.Summary) Report {
 		Cluster: p.facts.Cluster, At: p.facts.Now, route: p.facts.Route,
 		Verdict: s.Verdict, Reason: s.Reason, Fault: cmp.Or(s.Fault, s.Reason), Message: s.Message, headline: s.Headline,
 		Quorum: p.state.Quorum, Leader: p.state.Leader, HashesCompared: p.state.HashesCompared,
-		IsUnanswered: p.facts.FailedQuery != nil, needsAnswer: p.facts.NeedsAnswer,
+		IsUnanswered: p.facts.FailedQuery != nil, needsAnswer: p.facts.NeedsAnswer, Replacement: p.replacement,
 	}
 	r.Cluster.Members = nil // Report.Members has the same facts, and a second copy is expensive for 10,000 members.
 	r.Members = slices.Grow(r.Members, len(p.state.Members))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"strconv"
+	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -15,6 +16,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
 // Controller is an installed controller.
@@ -98,16 +100,42 @@ func (c *Controller) HowToUpgrade() string {
 // MayReadSecret asks the API server whether the controller may read a Secret. The caller needs permission to create
 // LocalSubjectAccessReviews.
 func (c *Controller) MayReadSecret(ctx context.Context, client dynamic.Interface, namespace, name string) (bool, error) {
-	review := newObject("authorization.k8s.io/v1", "LocalSubjectAccessReview", namespace, "")
+	allowed, err := c.may(ctx, client, namespace, map[string]any{"verb": "get", "resource": "secrets", "name": name})
+	if err != nil {
+		return false, kubeapi.Explain(err, "check whether the controller may read Secret %s in namespace %s", name, namespace)
+	}
+	return allowed, nil
+}
+
+// ExplainDeniedOrder names a permission that the controller lacks for an automatic replacement. It returns an empty string if none is
+// missing, or if the caller may not check.
+func (c *Controller) ExplainDeniedOrder(ctx context.Context, client dynamic.Interface, namespace string) string {
+	replace := map[string]any{"verb": "replace", "group": v1alpha1.GroupName, "resource": v1alpha1.EtcdMemberTaskResource.Resource}
+	if allowed, err := c.may(ctx, client, namespace, replace); err == nil && !allowed {
+		return "the controller lacks the verb replace on etcdmembertasks. Update the role etcdmember-controller"
+	}
+	if allowed, err := c.may(ctx, client, "", map[string]any{"verb": "list", "resource": "persistentvolumes"}); err == nil && !allowed {
+		return "the controller may not list PersistentVolumes. Bind the role etcdmember-controller-volumes"
+	}
+	return ""
+}
+
+// may asks the API server whether the controller has a permission. The namespace is empty for a resource without namespaces.
+func (c *Controller) may(ctx context.Context, client dynamic.Interface, namespace string, attributes map[string]any) (bool, error) {
+	kind := "SubjectAccessReview"
+	if namespace != "" {
+		kind, attributes["namespace"] = "Local"+kind, namespace
+	}
+	review := newObject("authorization.k8s.io/v1", kind, namespace, "")
 	review.Object["spec"] = map[string]any{
 		"user":               "system:serviceaccount:" + c.Namespace + ":" + c.ServiceAccount,
 		"groups":             []any{"system:authenticated", "system:serviceaccounts", "system:serviceaccounts:" + c.Namespace},
-		"resourceAttributes": map[string]any{"namespace": namespace, "verb": "get", "resource": "secrets", "name": name},
+		"resourceAttributes": attributes,
 	}
-	reviews := schema.GroupVersionResource{Group: "authorization.k8s.io", Version: "v1", Resource: "localsubjectaccessreviews"}
+	reviews := schema.GroupVersionResource{Group: "authorization.k8s.io", Version: "v1", Resource: strings.ToLower(kind) + "s"}
 	review, err := client.Resource(reviews).Namespace(namespace).Create(ctx, review, metav1.CreateOptions{})
 	if err != nil {
-		return false, kubeapi.Explain(err, "check whether the controller may read Secret %s in namespace %s", name, namespace)
+		return false, err
 	}
 	allowed, _, _ := unstructured.NestedBool(review.Object, "status", "allowed")
 	return allowed, nil

@@ -50,8 +50,8 @@ func (o *Installer) checkTasksOutside(ctx context.Context, outcome string) error
 		outcome, describeObjects(outside), advice.Plugin("rollout history -A").Quoted(), installscope.Flag+strings.Join(slices.Compact(needed), ","))
 }
 
-// checkSchedules refuses to add a namespace in which a workload has a defragmentation schedule. The policy for schedules did not apply there, so
-// the schedule's author may lack the permission to defragment.
+// checkSchedules refuses to add a namespace in which a workload has a defragmentation schedule or a standing order. The policy for
+// schedules did not apply there, so the annotation's author may lack the permission to create such tasks.
 func (o *Installer) checkSchedules(ctx context.Context, outcome string) error {
 	checked := o.namespacesWithCheckedSchedules()
 	isAdded := func(namespace string) bool { return o.Covers(namespace) && !slices.Contains(checked, namespace) }
@@ -65,17 +65,19 @@ func (o *Installer) checkSchedules(ctx context.Context, outcome string) error {
 			return kubeapi.Explain(err, "list %s in all namespaces, to check their defragmentation schedules", resource.GroupResource())
 		}
 		for i := range workloads {
-			if w := &workloads[i]; isAdded(w.GetNamespace()) && w.GetAnnotations()[v1alpha1.AnnotationDefragSchedule] != "" {
-				remove := advice.Kubectl("annotate", kubeapi.ObjectName(w)).In(w.GetNamespace()).With(v1alpha1.AnnotationDefragSchedule + "-")
-				removals = append(removals, fmt.Sprintf("\n  %s", remove))
+			for _, name := range []string{v1alpha1.AnnotationDefragSchedule, v1alpha1.AnnotationReplaceAfter} {
+				if w := &workloads[i]; isAdded(w.GetNamespace()) && w.GetAnnotations()[name] != "" {
+					remove := advice.Kubectl("annotate", kubeapi.ObjectName(w)).In(w.GetNamespace()).With(name + "-")
+					removals = append(removals, fmt.Sprintf("\n  %s", remove))
+				}
 			}
 		}
 	}
 	if len(removals) == 0 {
 		return nil
 	}
-	return failure.Refusef("%s, because the controller would start defragmentation schedules whose authors were not checked. "+
-		"Remove the schedules with these commands, and install again. Afterwards, users who may defragment can set the schedules again:%s",
+	return failure.Refusef("%s, because the controller would start defragmentation schedules or standing orders whose authors were not checked. "+
+		"Remove the annotations with these commands, and install again. Afterwards, users who may create such tasks can set the annotations again:%s",
 		outcome, strings.Join(removals, ""))
 }
 

@@ -131,6 +131,10 @@ type Cluster struct {
 	Archives []Archive
 	// LastReplace is the newest finished replace task, or nil if none is known.
 	LastReplace *MemberTask
+	// Order is the standing order to replace a lost member. It is nil if the cluster has none.
+	Order *StandingOrder `json:",omitempty"`
+	// AutomaticTasks are the tasks that the controller has created on a standing order, whether or not they have ended.
+	AutomaticTasks []MemberTask `json:",omitempty"`
 	// FailedTasks names the newest finished task of each type, if that task has ended without verifying its changes. The keys are the types.
 	FailedTasks map[string]string `json:",omitempty"`
 	// ControllerSchema is the API schema version that the installed controller was built for, or 0 if unknown.
@@ -204,6 +208,8 @@ type MemberTask struct {
 	Confirmed bool `json:",omitempty"`
 	// Abandoned is true for an unconfirmed restore whose command has stopped. Such a task has changed nothing, and cannot continue alone.
 	Abandoned bool `json:",omitempty"`
+	// Cause is why the controller has created the task on a standing order. It is empty for any other task.
+	Cause string `json:",omitempty"`
 }
 
 // Problem is a failed read. A Problem explains why facts are missing, and is not itself a fact about the cluster.

@@ -28,7 +28,7 @@ var deciders = []decider{
 	},
 	{
 		dir:    "internal/health",
-		layers: "manual phrase tally facts diagnosis remedy finding memberhealth membership checks quorum revise verdict drain",
+		layers: "manual phrase tally facts diagnosis remedy finding memberhealth membership checks quorum revise verdict automatic drain",
 		shared: []string{
 			"internal/logs", "internal/util/plural", "internal/podspec/distribution", "internal/roll", "internal/safety",
 			"pkg/apis", "pkg/model",

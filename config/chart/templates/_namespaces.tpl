@@ -87,5 +87,8 @@ a task has put on a RoleBinding. Therefore, any unfinished task prevents that ch
   {{- if and $isAdded (dig "metadata" "annotations" "etcdmember.github.io/defrag-schedule" "" .) }}
     {{- fail (printf "the controller would start a defragmentation schedule whose author was not checked. Remove the schedule with 'kubectl annotate %s/%s -n %s etcdmember.github.io/defrag-schedule-', and upgrade again" (lower .kind) .metadata.name .metadata.namespace) }}
   {{- end }}
+  {{- if and $isAdded (dig "metadata" "annotations" "etcdmember.github.io/replace-after" "" .) }}
+    {{- fail (printf "the controller would carry out a standing order whose author was not checked. Remove the order with 'kubectl annotate %s/%s -n %s etcdmember.github.io/replace-after-', and upgrade again" (lower .kind) .metadata.name .metadata.namespace) }}
+  {{- end }}
 {{- end }}
 {{- end }}

@@ -1560,6 +1560,31 @@ spec:
                           allowDataLoss permits replacing a member that may have data which the other members lack. Such a member belongs to another cluster,
                           differs from a majority that started empty, or was down while another member started empty. Its old volume is retained.
                         type: boolean
+                      automatic:
+                        description: |-
+                          automatic is set if the controller has created the task on a standing order. Such a task compares the other voters' data first, and
+                          never makes another task give way. Until its point of no return, the task is Rejected if the member serves, the member's PVC differs,
+                          or another voter is unhealthy.
+                        properties:
+                          cause:
+                            description: cause is the proof that the member cannot
+                              return.
+                            enum:
+                            - VolumeGone
+                            - VolumeEmpty
+                            - NodeGone
+                            - DataDamaged
+                            type: string
+                          claimUID:
+                            description: claimUID is the UID of the member's data
+                              PVC, to which the proof applies. The field is absent
+                              if the PVC did not exist.
+                            maxLength: 64
+                            minLength: 1
+                            type: string
+                        required:
+                        - cause
+                        type: object
                       fenced:
                         description: |-
                           fenced is the user's confirmation that the member's etcd is stopped and cannot start again, although the member's node is
@@ -1575,6 +1600,9 @@ spec:
                           rule: duration(self) >= duration('0s') && duration(self)
                             <= duration('24h')
                     type: object
+                    x-kubernetes-validations:
+                    - message: an automatic replacement cannot set fenced or allowDataLoss
+                      rule: '!has(self.automatic) || !(has(self.fenced) || has(self.allowDataLoss))'
                   restore:
                     description: |-
                       restore restores a cluster that has permanently lost quorum. The source can be a member's data, an archive, a backup or a snapshot

@@ -689,9 +689,9 @@ metadata:
 spec:
   failurePolicy: Ignore
   matchConditions:
-  - expression: object.metadata.?annotations[?'etcdmember.github.io/defrag-schedule'].orValue('')
-      != '' && (oldObject == null || oldObject.metadata.?annotations[?'etcdmember.github.io/defrag-schedule'].orValue('')
-      != object.metadata.annotations['etcdmember.github.io/defrag-schedule'])
+  - expression: '[''etcdmember.github.io/defrag-schedule'', ''etcdmember.github.io/replace-after''].exists(k,
+      object.metadata.?annotations[?k].orValue('''') != '''' && (oldObject == null
+      || oldObject.metadata.?annotations[?k].orValue('''') != object.metadata.annotations[k]))'
     name: sets-a-schedule
   matchConstraints:
     resourceRules:
@@ -714,11 +714,21 @@ spec:
       resources:
       - etcds
   validations:
-  - expression: variables.rights.check('defragment').allowed() || variables.rights.check('control').allowed()
+  - expression: '!(''etcdmember.github.io/defrag-schedule'' in variables.changed)
+      || variables.rights.check(''defragment'').allowed() || variables.rights.check(''control'').allowed()'
     message: to set annotation etcdmember.github.io/defrag-schedule requires the verb
       defragment on etcdmembertasks.druid.gardener.cloud; see ClusterRole etcdmember-operator-restricted
     reason: Forbidden
+  - expression: '!(''etcdmember.github.io/replace-after'' in variables.changed) ||
+      variables.rights.check(''replace'').allowed() || variables.rights.check(''control'').allowed()'
+    message: to set annotation etcdmember.github.io/replace-after requires the verb
+      replace on etcdmembertasks.druid.gardener.cloud; see ClusterRole etcdmember-operator-restricted
+    reason: Forbidden
   variables:
+  - expression: '[''etcdmember.github.io/defrag-schedule'', ''etcdmember.github.io/replace-after''].filter(k,
+      object.metadata.?annotations[?k].orValue('''') != '''' && (oldObject == null
+      || oldObject.metadata.?annotations[?k].orValue('''') != object.metadata.annotations[k]))'
+    name: changed
   - expression: authorizer.group('druid.gardener.cloud').resource('etcdmembertasks').namespace(request.namespace)
     name: rights
 {{- if $limit }}

@@ -103,6 +103,7 @@ rules:
   - delete
   - control
   - defragment
+  - replace
   - archive
   - rollVolumes
 - apiGroups:
@@ -902,6 +903,7 @@ rules:
   - delete
   - control
   - defragment
+  - replace
   - archive
   - rollVolumes
 - apiGroups:

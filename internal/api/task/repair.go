@@ -51,3 +51,11 @@ func IsArchiveAction(t *v1alpha1.EtcdMemberTask) bool {
 func AwaitsArchives(t *v1alpha1.EtcdMemberTask) bool {
 	return t.Spec.Config.Restore != nil && t.Status.Phase == v1alpha1.TaskPending && t.Status.Reason == v1alpha1.TaskReasonArchiving
 }
+
+// AutomaticKind stands for the type of an automatic replacement, in the task's name and in lists of tasks.
+const AutomaticKind = "auto-replace"
+
+// AutomaticOf returns why the controller has created a task on a standing order. It returns nil for any other task.
+func AutomaticOf(t *v1alpha1.EtcdMemberTask) *v1alpha1.AutomaticReplacement {
+	return ptr.Deref(t.Spec.Config.Replace, v1alpha1.Replace{}).Automatic
+}

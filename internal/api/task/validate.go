@@ -62,6 +62,9 @@ func Validate(t *v1alpha1.EtcdMemberTask) error {
 	if s.Config.Replace != nil && len(s.Members) > 1 {
 		bad("members", "has %d members, but only one can be replaced at a time", len(s.Members))
 	}
+	if r := s.Config.Replace; r != nil && r.Automatic != nil && (r.Fenced != nil || r.AllowDataLoss != nil) {
+		bad("config.replace.automatic", "is set, which excludes fenced and allowDataLoss")
+	}
 	validateConfig(s.Config, bad)
 	return errors.Join(errs...)
 }

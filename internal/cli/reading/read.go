@@ -12,7 +12,6 @@ import (
 	"sync"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -346,5 +345,5 @@ func (o *Reader) listArchivesForAdvice(ctx context.Context, clusters []model.Clu
 	ctx, cancel := context.WithTimeout(ctx, archivesForAdviceTimeout)
 	defer cancel()
 	all, problems, err := o.Server.Archives(ctx, o.InNamespace, clusters)
-	return all, err == nil && !slices.ContainsFunc(problems, func(p model.Problem) bool { return p.Subject == source.SubjectVolumes && !apierrors.IsNotFound(p.Err) })
+	return all, err == nil && source.AreVolumesListed(problems)
 }

@@ -35,7 +35,7 @@ func NewTimelineCommand(f *invocation.Factory) *cobra.Command {
 		Long: `Show the recent state changes of members, oldest first. By default, all members in the namespace are shown.
 
 An EtcdMember records the member's last 20 changes. Members without an EtcdMember have no timeline. The most recent
-defragmentation is also shown.
+defragmentation is also shown, and so is each automatic replacement whose task still exists.
 
 The timeline does not list outages, alarms, a lost quorum or changes of volumes, because these do not change a member's state. Use
 'doctor' for current problems, and 'rollout history' for tasks.

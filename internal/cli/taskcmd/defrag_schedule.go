@@ -5,16 +5,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
 	"github.com/spf13/pflag"
-	appsv1 "k8s.io/api/apps/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -83,7 +78,7 @@ func (o *Command) scheduleDefrag(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := o.annotate(ctx, c.Key, v1alpha1.AnnotationDefragSchedule, value); err != nil || value == nil {
+	if err := o.annotate(ctx, c.Key, setAnnotation(v1alpha1.AnnotationDefragSchedule, value)); err != nil || value == nil {
 		return err
 	}
 	o.Results.Printf("the controller checks the members next at %s", next.Format(time.RFC3339))
@@ -110,36 +105,4 @@ func (o *Command) prepareSchedule(ctx context.Context, c *model.Cluster, policy 
 	}
 	text, err := json.Marshal(policy)
 	return new(string(text)), err
-}
-
-// annotate sets an annotation on a cluster's Etcd or StatefulSet. A nil value removes the annotation.
-func (o *Command) annotate(ctx context.Context, key model.Key, name string, value *string) error {
-	resource := appsv1.SchemeGroupVersion.WithResource("statefulsets")
-	if key.Kind == model.KindEtcd {
-		resource = v1alpha1.GroupVersion.WithResource("etcds")
-	}
-	workloads := o.Client.Resource(resource).Namespace(key.Namespace)
-	before, err := workloads.Get(ctx, key.Name, metav1.GetOptions{})
-	if err != nil {
-		return kubeapi.Explain(err, "read %s in namespace %s", key.Argument(), key.Namespace)
-	}
-	after, change := before.DeepCopy(), map[string]any{"metadata": map[string]any{"annotations": map[string]*string{name: value}}}
-	if o.dryRun == kubeapi.DryRunClient {
-		annotations := map[string]string{}
-		maps.Copy(annotations, before.GetAnnotations())
-		if delete(annotations, name); value != nil {
-			annotations[name] = *value
-		}
-		after.SetAnnotations(annotations)
-	} else if patch, err := json.Marshal(change); err != nil {
-		return err
-	} else if after, err = workloads.Patch(ctx, key.Name, types.MergePatchType, patch,
-		metav1.PatchOptions{FieldManager: o.FieldManager, DryRun: o.dryRun.Options()}); err != nil {
-		return kubeapi.Explain(err, "annotate %s in namespace %s", key.Argument(), key.Namespace)
-	}
-	verb := "configured"
-	if before.GetAnnotations()[name] == after.GetAnnotations()[name] {
-		verb = "unchanged"
-	}
-	return errors.Join(o.Results.Changed(after, verb), o.Results.Flush())
 }

@@ -32,12 +32,19 @@ The old volume is kept, if there is one. The command refuses if the other member
 new volume, use 'roll-volumes CLUSTER MEMBER --renew'.
 
 If the member's node is unreachable, etcd may still be running on that node. Switch the node off first. Then confirm this with the
-taint node.kubernetes.io/out-of-service, or with --fenced MEMBER.`,
+taint node.kubernetes.io/out-of-service, or with --fenced MEMBER.
+
+With --automatic-after, the command replaces nothing now, and gives the controller a standing order for CLUSTER. The controller then
+replaces a member that has not served for that time, if the member's volume is proven to be lost or damaged, and all other members
+are healthy.`,
 		Example: `  # Replace a member whose data is corrupt, or whose volume is gone
   kubectl etcdmember replace main-1
 
   # Replace a member whose node is permanently switched off
-  kubectl etcdmember replace main-1 --fenced main-1`,
+  kubectl etcdmember replace main-1 --fenced main-1
+
+  # From now on, let the controller replace a lost member after 10 minutes
+  kubectl etcdmember replace main --automatic-after 10m`,
 		PlanSample: "kubectl etcdmember plan replace main-1",
 		StaticPods: "run 'doctor', which prints the manual steps for a member that is damaged or whose node is dead",
 		Add: func(cmd *cobra.Command, _ *invocation.Factory) {

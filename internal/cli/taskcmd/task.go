@@ -70,6 +70,9 @@ func NewCommand(f *invocation.Factory, kind *Type) *cobra.Command {
 			if kind.schedule != nil && (o.Flags.Changed("image") || o.Flags.Changed("distribution")) {
 				return errors.New("--image and --distribution work only with --schedule and --endpoints")
 			}
+			if o.Flags.Changed(flagAutomaticAfter) {
+				return o.giveOrder(cmd.Context(), args)
+			}
 			if err := o.Complete(cmd.Context(), args); err != nil {
 				return err
 			}
@@ -83,6 +86,9 @@ func NewCommand(f *invocation.Factory, kind *Type) *cobra.Command {
 	fs := cmd.Flags()
 	if kind.schedule != nil {
 		kind.schedule.addFlags(fs)
+	}
+	if kind.Task == task.Replace {
+		fs.String(flagAutomaticAfter, "", automaticAfterUsage)
 	}
 	sharedflags.AddDryRunFlag(cmd, &o.dryRun)
 	o.Results.AddFlags(cmd)

@@ -20,7 +20,9 @@ import (
 func (ck *Checker) checkTasks() {
 	for _, t := range ck.Cluster.MemberTasks {
 		name := "EtcdMemberTask " + t.Name
-		if t.Type != "" {
+		if t.Cause != "" {
+			name += " (automatic " + t.Type + ")"
+		} else if t.Type != "" {
 			name += " (" + t.Type + ")"
 		}
 		rollout := func(verb string) advice.Command { return ck.advisor.Commands.Plugin("rollout "+verb, "task/"+t.Name) }

@@ -108,4 +108,8 @@ var (
 	TaskStalled       = declare("TaskStalled", UrgencyOther, holdsLock)
 	TaskNotPickedUp   = declare("TaskNotPickedUp", UrgencyBlocksRepair, holdsLock)
 	TaskInProgress    = declare("TaskInProgress", UrgencyOther, holdsLock)
+
+	// These codes are about the standing order to replace a lost member.
+	AutomaticReplacement        = declare("AutomaticReplacement", UrgencyOther, advice.Nothing)
+	AutomaticReplacementStopped = declare("AutomaticReplacementStopped", UrgencyOther, advice.Nothing)
 )

@@ -316,3 +316,8 @@ func setArchiveTask(a *model.Archive, t *archiveTaskObject, kept v1alpha1.TaskAr
 	a.Cluster.Kind, a.Cluster.Name, a.Member = model.Kind(ref.Kind), ref.Name, kept.Member
 	a.Task, a.Time = t.Metadata.Name.Value, ptr.Deref(kept.CreatedAt, metav1.Time{}).Time
 }
+
+// AreVolumesListed reports whether the problems of Archives leave the list of retained volumes complete.
+func AreVolumesListed(problems []model.Problem) bool {
+	return !slices.ContainsFunc(problems, func(p model.Problem) bool { return p.Subject == SubjectVolumes && !apierrors.IsNotFound(p.Err) })
+}

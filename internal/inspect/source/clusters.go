@@ -43,6 +43,7 @@ func (s *Set) Clusters(statefulSets ...model.Key) []model.Cluster {
 	}
 	b.unfinishedTasks()
 	b.failedTasks()
+	b.automaticTasks()
 	b.filledClaims()
 	b.taskComparisons()
 	b.schedules()
@@ -226,6 +227,7 @@ func (b *builder) workload(c *cluster) {
 		}
 		quota, c.Labels = c.etcd.quota(), c.etcd.Metadata.Labels.Value
 		c.intent(c.etcd.Metadata.Annotations.Value)
+		c.Order = StandingOrder(c.etcd.Metadata.Annotations.Value)
 	case c.Key.Kind == model.KindStatefulSet && c.set != nil:
 		if n, ok := c.set.replicas(); ok {
 			c.Wanted = model.Known(n, model.SourceWorkload, time.Time{})
@@ -233,6 +235,7 @@ func (b *builder) workload(c *cluster) {
 		c.Access, c.PeerTLSWanted = c.set.access(), c.set.peerTLS()
 		quota, c.Labels = c.set.quota(), c.set.Metadata.Labels.Value
 		c.intent(c.set.Metadata.Annotations.Value)
+		c.Order = StandingOrder(c.set.Metadata.Annotations.Value)
 	case b.workloadsRead && c.Key.Kind != "":
 		c.problem(fmt.Sprintf("%s %s", c.Key.Kind, key), fmt.Errorf("the object does not exist, so the desired number of members is unknown"))
 	}

@@ -83,7 +83,7 @@ func (o *memberTaskObject) task() model.MemberTask {
 		Name: o.Metadata.Name.Value, UID: o.Metadata.UID.Value, Created: time.Time(o.Metadata.CreationTimestamp.Value),
 		Phase: st.Phase.Value, Step: st.Step.Value, Reason: st.Reason.Value, Message: st.Message.Value,
 		Desired: cmp.Or(o.Spec.Value.Desired.Value, string(v1alpha1.DesiredRun)), Members: len(o.Spec.Value.Members.Value),
-		Confirmed: o.Spec.Value.Finish.Value, NeedsPerson: st.NeedsPerson.Value,
+		Confirmed: o.Spec.Value.Finish.Value, NeedsPerson: st.NeedsPerson.Value, Cause: o.automaticCause(),
 	}
 	if t.Members == 1 {
 		t.OnlyMember = o.Spec.Value.Members.Value[0].Value.Name.Value

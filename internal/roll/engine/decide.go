@@ -86,7 +86,9 @@ func chooseStep(s *state.State) *decision.Decision {
 	if o := s.Task.Refusal; o.Reason != "" {
 		return decision.Refuse(o.Rule, o.Reason, "%s", o.Message)
 	}
-	if o := s.Task.GaveUp; o.Reason != "" {
+	if o := s.Task.GaveUp; s.Task.IsWithdrawn() {
+		return decision.Refuse(safety.RuleNoAutomaticRepair, o.Reason, "%s", o.Message)
+	} else if o.Reason != "" {
 		return decision.Refuse(safety.RuleTryFirst, o.Reason, "%s", o.Message)
 	}
 	// In a half-finished upgrade, a rolling update would upgrade the remaining members unchecked. That must not happen during a pause either.

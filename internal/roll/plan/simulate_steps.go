@@ -219,6 +219,12 @@ func simulateComparison(s *state.State, m *view.Member, st step.Step) {
 			o.Record.Comparison = &v1alpha1.TaskComparison{ComparedAt: metav1.NewTime(s.Now)}
 		}
 	}
+	// An automatic replacement continues only with equal hashes, which a plan assumes.
+	for i := range s.Members {
+		if o := &s.Members[i]; s.Task.Automatic != nil && m != nil && o != m {
+			m.Record.Comparison.Majority = append(m.Record.Comparison.Majority, o.Name)
+		}
+	}
 }
 
 func simulateMeasurement(s *state.State, m *view.Member, _ step.Step) {

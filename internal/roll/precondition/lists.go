@@ -74,7 +74,11 @@ var (
 // These lists apply to the whole task, and to changes that disrupt no member.
 var (
 	// WhileContinuing applies whenever no member is past its point of no return. Preflight follows.
-	WhileContinuing = List{forAllMembers(checkDataMayBeDiscarded), forTaskMembers(checkReplacementIsNeeded)}
+	WhileContinuing = List{
+		forTaskMembers(checkProofStillHolds),
+		forAllMembers(checkDataMayBeDiscarded),
+		forTaskMembers(checkReplacementIsNeeded),
+	}
 	// beforePreflight shows that the task can rely on the members that the workload requests.
 	beforePreflight = List{checkNotScaling, checkMembersAreRequested}
 	// BeforeFirstChange applies before the first change to storage or to the StatefulSet.

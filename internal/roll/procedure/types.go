@@ -47,6 +47,7 @@ var taskTypes = map[view.Type]taskType{
 	view.Archive:    {choose: always(archive.Procedure{}), configure: func(t *view.Task, c v1alpha1.TaskConfig) { t.Archive = c.Archive.Mode }},
 	view.Replace: {choose: replacement.Choose, configure: func(t *view.Task, c v1alpha1.TaskConfig) {
 		t.Fenced, t.AllowDataLoss = ptr.Deref(c.Replace.Fenced, false), ptr.Deref(c.Replace.AllowDataLoss, false)
+		t.Automatic = c.Replace.Automatic
 	}},
 	view.Upgrade: {choose: upgrade.Choose, configure: func(t *view.Task, c v1alpha1.TaskConfig) {
 		t.Image.Version = cmp.Or(c.Upgrade.Version, safety.VersionOfImage(c.Upgrade.Image))

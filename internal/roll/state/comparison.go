@@ -40,6 +40,8 @@ func (s *State) chooseComparisonPolicy() ComparisonPolicy {
 	const large = "the database is large"
 	enlargesByCopy := s.HasEffect(CopiesVolumes) && s.Find(s.AwaitsLargerVolume) != nil
 	switch {
+	case s.Task.Automatic != nil:
+		return s.compareAlways("before the work, since the replacement is automatic")
 	case s.Task.CompareFirst:
 		return s.compareAlways("before the work, since --compare-first is set")
 	case s.LargestDB <= safety.LargeDatabase && !enlargesByCopy:

@@ -69,6 +69,8 @@ type Task struct {
 	Fenced bool
 	// AllowDataLoss is true if the user accepts that the member to replace may have data that the other members lack.
 	AllowDataLoss bool
+	// Automatic is nil unless the controller has created the task on a standing order.
+	Automatic *v1alpha1.AutomaticReplacement
 	// Proved is true if test volumes were mounted in every zone and deleted again, or if no such test is needed.
 	Proved bool
 	// Compared is true if the members' hashes were compared at the end. Unequal says how the hashes differ.
@@ -101,3 +103,6 @@ type Image struct {
 
 // Obstacle is a problem that prevents a task from working until a person fixes the problem. The zero value means that there is none.
 type Obstacle struct{ Reason, Message string }
+
+// IsWithdrawn reports whether an automatic replacement has recorded that it ends without changing its member.
+func (t *Task) IsWithdrawn() bool { return t.GaveUp.Reason == v1alpha1.TaskReasonWithdrawn }

@@ -29,6 +29,10 @@ func WriteTasks(w io.Writer, tasks []v1alpha1.EtcdMemberTask, now time.Time, o S
 		if !ok {
 			typ = unknown
 		}
+		shown := string(typ)
+		if task.AutomaticOf(t) != nil {
+			shown = task.AutomaticKind
+		}
 		took := ""
 		if d, begun := task.Took(t, now); begun {
 			took = duration.HumanDuration(d)
@@ -37,7 +41,7 @@ func WriteTasks(w io.Writer, tasks []v1alpha1.EtcdMemberTask, now time.Time, o S
 		if p := task.ProgressOf(t); !typ.Has(task.NotByMember) && verifies == "" {
 			done = fmt.Sprintf("%d/%d", p.Done+p.Skipped, p.Members)
 		}
-		row := []string{t.Name, task.Key(t).Argument(), cmp.Or(verifies, string(typ)), cmp.Or(string(t.Status.Phase), "<new>"), t.Status.Reason,
+		row := []string{t.Name, task.Key(t).Argument(), cmp.Or(verifies, shown), cmp.Or(string(t.Status.Phase), "<new>"), t.Status.Reason,
 			done, took, since(t.CreationTimestamp.Time, now)}
 		if o.Namespaces {
 			row = append([]string{t.Namespace}, row...)

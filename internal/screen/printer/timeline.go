@@ -11,12 +11,14 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// TimelineEntry is one change of a member's state, its last defragmentation, or a failed restoration, in 'timeline -o json'.
+// TimelineEntry is one change of a member's state, its last defragmentation, a failed restoration, or an automatic
+// replacement, in 'timeline -o json'.
 type TimelineEntry struct {
 	APIVersion string     `json:"apiVersion"`
 	Kind       string     `json:"kind"`
@@ -59,6 +61,11 @@ func Timeline(reports []health.Report) []TimelineEntry {
 			if d := m.Defragmentation; d != nil && !d.Start.IsZero() {
 				add("Defragmentation", defragmentationEntry(m.Transitions, d))
 			}
+			for _, t := range r.AutomaticTasks {
+				if t.OnlyMember == m.Name {
+					add("Replacement", replacementEntry(m.Transitions, t))
+				}
+			}
 		}
 	}
 	slices.SortStableFunc(entries, func(a, b TimelineEntry) int { return timeOrZero(a.Time).Compare(timeOrZero(b.Time)) })
@@ -68,8 +75,19 @@ func Timeline(reports []health.Report) []TimelineEntry {
 // defragmentationEntry converts a defragmentation to a timeline entry, with the state that the member had at that time.
 func defragmentationEntry(transitions []model.Transition, d *model.Defragmentation) model.Transition {
 	entry := model.Transition{State: "Started", Reason: "Defragmentation" + d.Status, Message: describeDefragmentation(d), Time: d.Start, Reconstructed: d.Reconstructed}
+	return withStateAtItsTime(entry, transitions)
+}
+
+// replacementEntry converts the start of an automatic replacement to a timeline entry.
+func replacementEntry(transitions []model.Transition, t model.MemberTask) model.Transition {
+	why := safety.DescribeCause(v1alpha1.ReplacementCause(t.Cause), t.OnlyMember)
+	message := "task/" + t.Name + " (" + cmp.Or(t.Phase, "new") + "), because " + why
+	return withStateAtItsTime(model.Transition{State: "Started", Reason: "AutomaticReplacement", Message: message, Time: t.Created}, transitions)
+}
+
+func withStateAtItsTime(entry model.Transition, transitions []model.Transition) model.Transition {
 	for _, t := range transitions {
-		if !t.Time.After(d.Start) {
+		if !t.Time.After(entry.Time) {
 			entry.State, entry.SubState = t.State, t.SubState
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -31,6 +32,9 @@ func (p *pass) end(ctx context.Context, phase v1alpha1.TaskPhase, reason, messag
 	if p.kind.serves {
 		p.observers.follow(t, p.c)
 		message += describeLostQuorum(t, phase, &p.marks) + describeServiceOutage(t, p.c, p.now())
+	}
+	if a := task.AutomaticOf(t); a != nil {
+		message += ". The task was automatic, because " + safety.DescribeCause(a.Cause, t.Spec.Members[0].Name)
 	}
 	if reason != v1alpha1.TaskReasonClusterGone {
 		message += p.marks.Instruction(stillDownMessage(t, p.c))

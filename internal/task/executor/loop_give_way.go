@@ -34,6 +34,8 @@ func (p *pass) handleLockHolder(ctx context.Context, name string) (time.Duration
 	switch {
 	case err != nil || holder == nil || holder.Status.Phase.Finished():
 		return pollInterval, err
+	case task.AutomaticOf(t) != nil:
+		return reject("task " + name + " is not finished, and an automatic replacement makes no other task give way")
 	case task.YieldsTo(holder, t.Spec.Config, p.now()):
 		return p.awaitEnd(ctx, holder, "use the cluster")
 	case task.IsArchiveAction(t) && holder.Spec.Config.Restore != nil && holder.Status.StartedAt == nil:

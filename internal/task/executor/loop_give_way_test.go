@@ -48,6 +48,7 @@ func TestWaitingTaskGivesWay(t *testing.T) {
 		"a task that has changed nothing": {false, replaces(), 1, ""},
 		"a task that has begun":           {true, replaces(), 1, ""},
 		"a repair that cannot work":       {false, replaces(), 2, v1alpha1.TaskReasonQuorumAtRisk},
+		"an automatic replacement":        {true, replacesAutomatically(""), 1, v1alpha1.TaskReasonOtherTask},
 		"a task that is no repair":        {true, archives(), 1, v1alpha1.TaskReasonOtherTask},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -128,7 +128,7 @@ func (e *rollEngine) conclude(ctx context.Context, d decision.Decision) (v1alpha
 	if engine.HasSkippedFinalComparison(e.view) && finalPhase(d) == v1alpha1.TaskSucceeded {
 		e.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonHibernated, "the cluster was hibernated before the members' data was compared")
 	}
-	if e.hasOnlyCompared(d) {
+	if e.hasOnlyCompared(d) || d.Reason == v1alpha1.TaskReasonWithdrawn {
 		return v1alpha1.TaskRejected, nil
 	}
 	return finalPhase(d), nil

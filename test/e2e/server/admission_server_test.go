@@ -221,6 +221,9 @@ func schedule(value string) string {
 	return `{"metadata":{"annotations":{"` + v1alpha1.AnnotationDefragSchedule + `":` + value + `}}}`
 }
 
+// standingOrder lets the controller replace a lost member.
+const standingOrder = `{"metadata":{"annotations":{"` + v1alpha1.AnnotationReplaceAfter + `":"10m"}}}`
+
 // rollingUpdate has the StatefulSet's controller replace pods.
 const rollingUpdate = `{"spec":{"updateStrategy":{"type":"RollingUpdate"}}}`
 

@@ -287,6 +287,8 @@ func TestAdmission(t *testing.T) {
 		{"an editor sets a schedule", s.as(t, "set-editor"), patch(e2e.StatefulSets, "other", schedule(`"daily"`)), "requires the verb defragment", "etcdmember-schedules"},
 		{"an operator sets a schedule", s.as(t, "set-operator"), patch(e2e.StatefulSets, "other", schedule(`"daily"`)), "", ""},
 		{"executor keeps a schedule", s.as(t, "set-executor"), patch(e2e.StatefulSets, "other", schedule(`"daily"`)), "", ""},
+		{"an editor gives a standing order", s.as(t, "set-editor"), patch(e2e.StatefulSets, "other", standingOrder), "requires the verb replace", "etcdmember-schedules"},
+		{"an operator gives a standing order", s.as(t, "set-operator"), patch(e2e.StatefulSets, "other", standingOrder), "", ""},
 
 		// The budget that a task supplies.
 		{"executor supplies a budget", executor, create(disruptionBudgets, newBudget("new", "EtcdMemberTask", 1)), "", ""},

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -86,6 +87,37 @@ func TestControllerForFleet(t *testing.T) {
 			}
 			return fmt.Errorf("the tasks are %+v", s.tasks(t, ns))
 		})
+	})
+
+	t.Run("a standing order", func(t *testing.T) {
+		ns := rollable(t, s, "ordered")
+		order := func(args ...string) e2e.Result {
+			return s.plugin(t, append([]string{"replace", "-n", ns, "--automatic-after"}, args...)...)
+		}
+		annotation := func(name string) string { return s.get(t, ns, e2e.StatefulSets, "main").GetAnnotations()[name] }
+		order("10m", "main-1").Contains(t, 2, "Name only the cluster")
+		order("10m", "main").Contains(t, 0, "statefulset.apps/main configured")
+		order("10m", "main").Contains(t, 0, "statefulset.apps/main unchanged")
+
+		// The controller finds that the recorded task is gone.
+		s.merge(t, ns, e2e.StatefulSets, "main", `{"metadata":{"annotations":{"`+v1alpha1.AnnotationReplaceRecord+`":"{\"task\":\"gone\"}"}}}`)
+		e2e.Eventually(t, e2e.Settled, func() error {
+			if r := s.plugin(t, "doctor", "main", "-n", ns, "--live=false"); !strings.Contains(r.Stdout, "task/gone was deleted") {
+				return fmt.Errorf("%+v", r)
+			}
+			return nil
+		})
+		order("10m", "main").Contains(t, 0, "statefulset.apps/main configured")
+		if record := annotation(v1alpha1.AnnotationReplaceRecord); strings.Contains(record, "stopped") || !strings.Contains(record, "replaced") {
+			t.Errorf("after the repeated command, the record is %s", record)
+		}
+		order("none", "main").Contains(t, 0, "configured")
+		if after := annotation(v1alpha1.AnnotationReplaceAfter); after != "" {
+			t.Errorf("the order stays: %s", after)
+		}
+
+		s.merge(t, ns, e2e.StatefulSets, "main", `{"spec":{"replicas":1}}`)
+		order("10m", "main").Contains(t, 3, "fewer than three members")
 	})
 
 	t.Run("defragmentation by schedule", func(t *testing.T) {

@@ -47,7 +47,7 @@ func releaseOrAbandon(s *state.State, m *view.Member) *decision.Decision {
 	switch c, r := &m.Copy, &m.Record; {
 	case member.IsHeldAndStopped(m) && s.IsNeededForQuorum(m) && s.Now.Sub(r.LastStepAt) > quorumTimeout:
 		return storage.ReleaseOntoOld(m) // The member is still listed, and may restore the quorum.
-	case s.Task.Desired != v1alpha1.DesiredRun || r.Failure != "":
+	case s.Task.Desired != v1alpha1.DesiredRun || r.Failure != "" || s.Task.IsWithdrawn():
 		// A paused, aborted or failed task must not keep a member down that can still run on its old volumes.
 		if c.Pod.Held || c.Guarded {
 			return storage.ReleaseOntoOld(m)
@@ -63,7 +63,7 @@ func releaseOrAbandon(s *state.State, m *view.Member) *decision.Decision {
 // cleanUpUnreplaced deletes the new volumes of a member whose replacement was aborted or abandoned. An abandoned replacement then fails the task.
 func cleanUpUnreplaced(s *state.State, m *view.Member) *decision.Decision {
 	r := &m.Record
-	if s.Task.Desired != v1alpha1.DesiredAborted && r.Failure == "" {
+	if s.Task.Desired != v1alpha1.DesiredAborted && r.Failure == "" && !s.Task.IsWithdrawn() {
 		// A running or paused task keeps the new volumes, so that the task can continue.
 		return nil
 	}

@@ -350,7 +350,14 @@ type Upgrade struct {
 }
 
 // Replace configures the replacement of one member that does not work.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.automatic) || !(has(self.fenced) || has(self.allowDataLoss))",message="an automatic replacement cannot set fenced or allowDataLoss"
 type Replace struct {
+	// automatic is set if the controller has created the task on a standing order. Such a task compares the other voters' data first, and
+	// never makes another task give way. Until its point of no return, the task is Rejected if the member serves, the member's PVC differs,
+	// or another voter is unhealthy.
+	// +optional
+	Automatic *AutomaticReplacement `json:"automatic,omitempty"`
 	// fenced is the user's confirmation that the member's etcd is stopped and cannot start again, although the member's node is
 	// unreachable.
 	// +optional

@@ -17,6 +17,8 @@ const (
 	TaskReasonGaveWay = "GaveWay"
 	// TaskReasonNotVerified means that the members could not be queried to verify the task's result.
 	TaskReasonNotVerified = "NotVerified"
+	// TaskReasonWithdrawn means that an automatic replacement has ended unchanged, because one of its conditions no longer held.
+	TaskReasonWithdrawn = "Withdrawn"
 )
 
 // Reasons why a task was rejected before the first step.
