@@ -1,6 +1,7 @@
 package precondition
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -37,7 +38,11 @@ func checkProofStillHolds(s *state.State, m *view.Member) *decision.Decision {
 // explainWithdrawal returns an empty string if an automatic replacement may continue.
 func explainWithdrawal(s *state.State, m *view.Member) string {
 	isOther := func(o *view.Member) bool { return o != m && (o.Wanted || o.Listed != view.NotListed) }
-	unhealthy := s.Find(func(o *view.Member) bool { return isOther(o) && !member.IsHealthyWithoutAlarm(o) })
+	// Without quorum, no member is healthy, and the one that does not respond is the cause.
+	unhealthy := cmp.Or(
+		s.Find(func(o *view.Member) bool { return isOther(o) && !o.Answers }),
+		s.Find(func(o *view.Member) bool { return isOther(o) && !member.IsHealthyWithoutAlarm(o) }),
+	)
 	hashes := m.Record.Comparison
 	switch {
 	case m.Serves:

@@ -58,7 +58,7 @@ func TestAutomaticTaskWithdraws(t *testing.T) {
 			s.pods["main-1"].unmounted, s.pods["main-1"].restarts, s.pods["main-1"].age = false, false, 100
 		},
 		"PVC has changed": func(s *sim) { s.task.Spec.Config.Replace.Automatic.ClaimUID = "earlier" },
-		"because main-2":  func(s *sim) { s.storm, s.pods["main-2"].unmounted = nil, true },
+		"because main-2":  func(s *sim) { s.pods["main-2"].unmounted = true },
 	} {
 		for _, hasKeeper := range []bool{false, true} {
 			withdrawn := 0
