@@ -244,6 +244,20 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
+                      toNode:
+                        description: |-
+                          toNode moves the member to this node, unless the member runs there already. The task must name exactly one member, which rejoins
+                          the cluster with an empty volume. The new volume must be local to the node. No template changes.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      toZone:
+                        description: toZone is like toNode, for a value of the nodes'
+                          label topology.kubernetes.io/zone. The new volume must be
+                          local or zonal.
+                        maxLength: 63
+                        minLength: 1
+                        type: string
                       volumeAttributesClassName:
                         description: volumeAttributesClassName is the VolumeAttributesClass
                           of the new volumes. Defaults to the class of the existing
@@ -253,10 +267,19 @@ spec:
                         type: string
                     type: object
                     x-kubernetes-validations:
-                    - message: 'at least one of storageClassName, size, volumeAttributesClassName
-                        or renew must be given: there is nothing to change'
+                    - message: 'at least one of storageClassName, size, volumeAttributesClassName,
+                        renew, toNode or toZone must be given: there is nothing to
+                        change'
                       rule: has(self.storageClassName) || has(self.size) || has(self.volumeAttributesClassName)
-                        || (has(self.renew) && self.renew)
+                        || (has(self.renew) && self.renew) || has(self.toNode) ||
+                        has(self.toZone)
+                    - message: only one of toNode and toZone may be set
+                      rule: '!(has(self.toNode) && has(self.toZone))'
+                    - message: toNode and toZone cannot be combined with method Copy,
+                        maxDowntime or keepTemplate false
+                      rule: '!(has(self.toNode) || has(self.toZone)) || !(has(self.maxDowntime)
+                        || (has(self.method) && self.method == ''Copy'') || (has(self.keepTemplate)
+                        && !self.keepTemplate))'
                   stepDown:
                     description: stepDown configures an action of type StepDown. Not
                       allowed for other types.
@@ -541,6 +564,39 @@ spec:
                 maxLength: 64
                 minLength: 1
                 type: string
+              certificates:
+                description: |-
+                  certificates lists the validity of the member's TLS certificates. A certificate that could not be read is absent. After a renewal,
+                  the old dates of the peer certificate can remain for up to an hour.
+                items:
+                  description: MemberCertificate is the validity of a TLS certificate.
+                  properties:
+                    notAfter:
+                      description: notAfter is when the certificate expires.
+                      format: date-time
+                      pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                      type: string
+                    notBefore:
+                      description: notBefore is when the certificate becomes valid.
+                      format: date-time
+                      pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                      type: string
+                    type:
+                      description: |-
+                        type is Server (shown to clients), Peer (shown to the other members) or CA (the authority that expires first in the chain of
+                        the server certificate).
+                      enum:
+                      - Server
+                      - Peer
+                      - CA
+                      type: string
+                  required:
+                  - notAfter
+                  - type
+                  type: object
+                maxItems: 3
+                type: array
+                x-kubernetes-list-type: atomic
               clusterID:
                 description: |-
                   clusterID is the cluster ID that the member reports, in lower-case hexadecimal. All members of a cluster have the same
@@ -1574,7 +1630,24 @@ spec:
                         - message: soak must be between 0s and 24h
                           rule: duration(self) >= duration('0s') && duration(self)
                             <= duration('24h')
+                      toNode:
+                        description: toNode is the node on which the member gets its
+                          new volume. The volume must be local to that node. By default,
+                          the scheduler chooses.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      toZone:
+                        description: toZone is like toNode, for a value of the nodes'
+                          label topology.kubernetes.io/zone. The new volume must be
+                          local or zonal.
+                        maxLength: 63
+                        minLength: 1
+                        type: string
                     type: object
+                    x-kubernetes-validations:
+                    - message: only one of toNode and toZone may be set
+                      rule: '!(has(self.toNode) && has(self.toZone))'
                   restore:
                     description: |-
                       restore restores a cluster that has permanently lost quorum. The source can be a member's data, an archive, a backup or a snapshot
@@ -1873,6 +1946,20 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
+                      toNode:
+                        description: |-
+                          toNode moves the member to this node, unless the member runs there already. The task must name exactly one member, which rejoins
+                          the cluster with an empty volume. The new volume must be local to the node. No template changes.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      toZone:
+                        description: toZone is like toNode, for a value of the nodes'
+                          label topology.kubernetes.io/zone. The new volume must be
+                          local or zonal.
+                        maxLength: 63
+                        minLength: 1
+                        type: string
                       volumeAttributesClassName:
                         description: volumeAttributesClassName is the VolumeAttributesClass
                           of the new volumes. Defaults to the class of the existing
@@ -1882,10 +1969,19 @@ spec:
                         type: string
                     type: object
                     x-kubernetes-validations:
-                    - message: 'at least one of storageClassName, size, volumeAttributesClassName
-                        or renew must be given: there is nothing to change'
+                    - message: 'at least one of storageClassName, size, volumeAttributesClassName,
+                        renew, toNode or toZone must be given: there is nothing to
+                        change'
                       rule: has(self.storageClassName) || has(self.size) || has(self.volumeAttributesClassName)
-                        || (has(self.renew) && self.renew)
+                        || (has(self.renew) && self.renew) || has(self.toNode) ||
+                        has(self.toZone)
+                    - message: only one of toNode and toZone may be set
+                      rule: '!(has(self.toNode) && has(self.toZone))'
+                    - message: toNode and toZone cannot be combined with method Copy,
+                        maxDowntime or keepTemplate false
+                      rule: '!(has(self.toNode) || has(self.toZone)) || !(has(self.maxDowntime)
+                        || (has(self.method) && self.method == ''Copy'') || (has(self.keepTemplate)
+                        && !self.keepTemplate))'
                   snapshot:
                     description: snapshot requests a backup from the cluster's backup
                       sidecar. This operation is not supported yet, so the task is

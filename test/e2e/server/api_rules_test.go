@@ -254,13 +254,31 @@ var ruleCases = map[string]ruleCase{
 		accepted: []string{"{spec: {config: {rollPods: {soak: 0s}}}}", "{spec: {config: {rollPods: {soak: 24h}}}}", "{spec: {config: {rollPods: {soak: null}}}}"},
 		refused:  []string{"{spec: {config: {rollPods: {soak: -1s}}}}", "{spec: {config: {rollPods: {soak: 24h1s}}}}"},
 	},
-	"EtcdMemberTask spec.config.rollVolumes: at least one of storageClassName, size, volumeAttributesClassName or renew must be given: there is nothing to change": {
+	"EtcdMemberTask spec.config.rollVolumes: at least one of storageClassName, size, volumeAttributesClassName, renew, toNode or toZone must be given: there is nothing to change": {
 		example: "etcdmembertask-rollvolumes-store",
 		accepted: []string{
 			"{spec: {config: {rollVolumes: {renew: true}}}}", "{spec: {config: {rollVolumes: {renew: null, size: 1Gi}}}}",
 			"{spec: {config: {rollVolumes: {renew: null, storageClassName: fast}}}}", "{spec: {config: {rollVolumes: {renew: false, volumeAttributesClassName: gold}}}}",
 		},
 		refused: []string{"{spec: {config: {rollVolumes: {renew: null}}}}", "{spec: {config: {rollVolumes: {renew: false}}}}"},
+	},
+	"EtcdMemberTask spec.config.rollVolumes: only one of toNode and toZone may be set": {
+		example:  "etcdmembertask-rollvolumes-store",
+		accepted: []string{"{spec: {config: {rollVolumes: {renew: null, toNode: n1}}}}", "{spec: {config: {rollVolumes: {renew: null, toZone: a}}}}"},
+		refused:  []string{"{spec: {config: {rollVolumes: {toNode: n1, toZone: a}}}}"},
+	},
+	"EtcdMemberTask spec.config.rollVolumes: toNode and toZone cannot be combined with method Copy, maxDowntime or keepTemplate false": {
+		example:  "etcdmembertask-rollvolumes-store",
+		accepted: []string{"{spec: {config: {rollVolumes: {toNode: n1, method: Rejoin, keepTemplate: true}}}}"},
+		refused: []string{
+			"{spec: {config: {rollVolumes: {toNode: n1, method: Copy}}}}", "{spec: {config: {rollVolumes: {toZone: a, maxDowntime: 1m}}}}",
+			"{spec: {config: {rollVolumes: {toZone: a, keepTemplate: false}}}}",
+		},
+	},
+	"EtcdMemberTask spec.config.replace: only one of toNode and toZone may be set": {
+		example:  "etcdmembertask-replace-node",
+		accepted: []string{"{}", "{spec: {config: {replace: {toNode: null, toZone: a}}}}"},
+		refused:  []string{"{spec: {config: {replace: {toZone: a}}}}"},
 	},
 	"EtcdMemberTask spec.config.rollVolumes.archive: storeName must be set if, and only if, mode is Store": {
 		example:  "etcdmembertask-rollvolumes-store",

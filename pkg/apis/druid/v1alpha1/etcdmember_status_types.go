@@ -37,6 +37,12 @@ type EtcdMemberStatus struct {
 	// differ.
 	// +optional
 	PeerTLSEnabled *bool `json:"peerTLSEnabled,omitempty"`
+	// certificates lists the validity of the member's TLS certificates. A certificate that could not be read is absent. After a renewal,
+	// the old dates of the peer certificate can remain for up to an hour.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=3
+	Certificates []MemberCertificate `json:"certificates,omitempty"`
 	// dbSize is the size of the database file.
 	// +optional
 	DBSize *resource.Quantity `json:"dbSize,omitempty"`

@@ -56,7 +56,9 @@ type RollPods struct {
 // RollVolumes configures a roll of volumes. Volumes are expanded in place if only the size grows and the storage class
 // allows expansion. Otherwise they are replaced.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.storageClassName) || has(self.size) || has(self.volumeAttributesClassName) || (has(self.renew) && self.renew)",message="at least one of storageClassName, size, volumeAttributesClassName or renew must be given: there is nothing to change"
+// +kubebuilder:validation:XValidation:rule="has(self.storageClassName) || has(self.size) || has(self.volumeAttributesClassName) || (has(self.renew) && self.renew) || has(self.toNode) || has(self.toZone)",message="at least one of storageClassName, size, volumeAttributesClassName, renew, toNode or toZone must be given: there is nothing to change"
+// +kubebuilder:validation:XValidation:rule="!(has(self.toNode) && has(self.toZone))",message="only one of toNode and toZone may be set"
+// +kubebuilder:validation:XValidation:rule="!(has(self.toNode) || has(self.toZone)) || !(has(self.maxDowntime) || (has(self.method) && self.method == 'Copy') || (has(self.keepTemplate) && !self.keepTemplate))",message="toNode and toZone cannot be combined with method Copy, maxDowntime or keepTemplate false"
 type RollVolumes struct {
 	// storageClassName is the StorageClass of the new volumes. Defaults to the class of the existing PVCs.
 	// +optional
@@ -75,6 +77,17 @@ type RollVolumes struct {
 	// storage class have changed.
 	// +optional
 	Renew *bool `json:"renew,omitempty"`
+	// toNode moves the member to this node, unless the member runs there already. The task must name exactly one member, which rejoins
+	// the cluster with an empty volume. The new volume must be local to the node. No template changes.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	ToNode string `json:"toNode,omitempty"`
+	// toZone is like toNode, for a value of the nodes' label topology.kubernetes.io/zone. The new volume must be local or zonal.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=63
+	ToZone string `json:"toZone,omitempty"`
 	// method is how a member's data gets onto the new volume. With Copy, the old volume is copied. With Rejoin, the member rejoins the
 	// cluster with an empty volume. By default, volumes are expanded in place if possible. Otherwise the task uses Copy, unless a copy
 	// might not work and the members can rejoin.
@@ -350,7 +363,19 @@ type Upgrade struct {
 }
 
 // Replace configures the replacement of one member that does not work.
+//
+// +kubebuilder:validation:XValidation:rule="!(has(self.toNode) && has(self.toZone))",message="only one of toNode and toZone may be set"
 type Replace struct {
+	// toNode is the node on which the member gets its new volume. The volume must be local to that node. By default, the scheduler chooses.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	ToNode string `json:"toNode,omitempty"`
+	// toZone is like toNode, for a value of the nodes' label topology.kubernetes.io/zone. The new volume must be local or zonal.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=63
+	ToZone string `json:"toZone,omitempty"`
 	// fenced is the user's confirmation that the member's etcd is stopped and cannot start again, although the member's node is
 	// unreachable.
 	// +optional

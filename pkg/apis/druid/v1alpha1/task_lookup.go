@@ -10,7 +10,9 @@ func (s *EtcdMemberTaskStatus) RecordOf(member string) *TaskMemberStatus {
 	return &TaskMemberStatus{}
 }
 
-// RequestsRejoin reports whether the user has asked that the members rejoin on empty volumes.
+// RequestsRejoin reports whether the user has asked that the members rejoin on empty volumes. A move to a node or a
+// zone implies that.
 func (c *TaskConfig) RequestsRejoin() bool {
-	return c.RollVolumes != nil && c.RollVolumes.Method == RollByRejoin
+	r := c.RollVolumes
+	return r != nil && (r.Method == RollByRejoin || r.ToNode != "" || r.ToZone != "")
 }

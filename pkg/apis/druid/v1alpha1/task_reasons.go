@@ -279,6 +279,8 @@ const (
 	TaskReasonNoTransfer = "NoTransfer"
 	// TaskReasonUnschedulable means that no node fits a member's volume, scheduling constraints and resource requests.
 	TaskReasonUnschedulable = "Unschedulable"
+	// TaskReasonWrongDestination means that a member cannot move to the requested node or zone, or does not run there at the end.
+	TaskReasonWrongDestination = "WrongDestination"
 	// TaskReasonOwnerNotPaused means that an operator or a GitOps tool reconciles the StatefulSet that the task would change.
 	TaskReasonOwnerNotPaused = "OwnerNotPaused"
 	// TaskReasonNotRestored means that a member is running with data other than the restored data.

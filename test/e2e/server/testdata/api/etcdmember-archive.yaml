@@ -25,6 +25,10 @@ status:
   state: Started
   subState: Leader
   peerTLSEnabled: true
+  certificates:
+  - type: Server
+    notBefore: "2026-11-01T00:00:00Z"
+    notAfter: "2027-02-01T00:00:00Z"
   dbSize: 25Mi
   dbSizeInUse: 12Mi
   dbSizeQuota: 8Gi

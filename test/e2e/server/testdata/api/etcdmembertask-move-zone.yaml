@@ -1,0 +1,14 @@
+apiVersion: druid.gardener.cloud/v1alpha1
+kind: EtcdMemberTask
+metadata:
+  name: main-move-zone
+spec:
+  clusterRef:
+    kind: StatefulSet
+    name: main
+  members:
+  - name: main-1
+    uid: 0d3b0a5c-6a57-4f9b-8f3a-3f6e6a3f9f11
+  config:
+    rollVolumes:
+      toZone: eu-west-1b
