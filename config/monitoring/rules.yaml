@@ -204,6 +204,15 @@ spec:
         summary: "the database of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} will reach its quota within 4 hours"
         description: "Check that the history is compacted, and which keys grow. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DatabaseNearQuota.md
+    - alert: EtcdCertificateExpires
+      expr: max by (namespace, cluster, kind) (etcdmember_finding{code="CertificateExpires"}) == 1
+      for: 10m
+      keep_firing_for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "a certificate of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} expires soon, or is not valid"
+        description: "Without a valid certificate, clients and members cannot connect. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/CertificateExpires.md
     # An agent measures the free space itself. Other members need the series of the kubelet.
     - alert: EtcdDataVolumeFull
       expr: |

@@ -38,8 +38,9 @@ type observer struct {
 	interval time.Duration
 	// fileSystem reads the data volume's file system. It may be nil.
 	fileSystem func() (*fileSystem, error)
-	// defragmentations may be nil.
+	// defragmentations and certificates may be nil.
 	defragmentations *defragmentationWatcher
+	certificates     *certificateWatcher
 	// wake is signalled after each poll.
 	wake chan<- struct{}
 	// promoted triggers an immediate poll, because the PodDisruptionBudget delays a roll until the pod is ready.
@@ -70,6 +71,10 @@ func (o *observer) run(ctx context.Context) {
 		o.metrics.polled(seen)
 		signal(o.wake)
 		o.watchDefragmentations(ctx, seen)
+		if o.certificates != nil {
+			current := o.certificates.poll(ctx, seen)
+			o.core.amend(time.Now(), func(s *v1alpha1.EtcdMemberStatus) { s.Certificates = current })
+		}
 		select {
 		case <-ctx.Done():
 			return

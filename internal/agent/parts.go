@@ -45,6 +45,7 @@ func newParts(config Config, client *etcd.Client, others *finder, api *kube, log
 	wake, lost := make(chan struct{}, 1), make(chan struct{}, 1)
 	o := &observer{core: p.core, etcd: client, metrics: p.metrics, log: log.WithName("observer"), interval: config.PollInterval, wake: wake, promoted: p.promoted}
 	o.defragmentations = &defragmentationWatcher{readMetrics: client.Metrics}
+	o.certificates = newCertificateWatcher(config.Etcd)
 	f := &follower{core: p.core, api: api, log: log.WithName("follower"), pod: config.PodName, name: config.MemberName, wake: p.news, lost: lost}
 	w := &publisher{core: p.core, api: api, metrics: p.metrics, log: log.WithName("publisher"), wake: wake, gone: func() { signal(lost) }}
 	h := &heartbeat{core: p.core, api: api, metrics: p.metrics, log: log.WithName("heartbeat"), holder: config.PodName + "_" + config.PodUID}

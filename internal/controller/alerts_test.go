@@ -118,6 +118,14 @@ func alertStories() map[string]alertStory {
 		unready(v1alpha1.StateStarting, v1alpha1.SubStatePendingLearner, v1alpha1.ReadyReasonNotStarted)(i, s)
 		s.ID, s.ClusterID = "", ""
 	}
+	certified := func(days int) func(int, *memberStatus) {
+		return func(_ int, s *memberStatus) {
+			end := s.PublishedAt.AddDate(0, 0, days)
+			s.Certificates = []v1alpha1.MemberCertificate{
+				{Type: v1alpha1.CertificatePeer, NotBefore: &metav1.Time{Time: end.AddDate(-1, 0, 0)}, NotAfter: metav1.NewTime(end)},
+			}
+		}
+	}
 	filled := func(percent int64) func(int, *memberStatus) {
 		return func(_ int, s *memberStatus) {
 			s.DBSize = resource.NewQuantity(s.DBSizeQuota.Value()*percent/100, resource.BinarySI)
@@ -200,6 +208,8 @@ func alertStories() map[string]alertStory {
 		"a growing database": {fires: "DatabaseGrowing", periods: []period{
 			{minutes: 20, change: filled(50)}, {minutes: 20, change: filled(56)}, {minutes: 20, change: filled(62)},
 		}},
+		"a certificate that expires": lasting(12, "CertificateExpires", certified(20)),
+		"a new certificate":          lasting(60, "", certified(300)),
 		"a full volume with an agent": lasting(12, "DataVolumeFull", func(_ int, s *memberStatus) {
 			s.Volume.Capacity, s.Volume.Available = new(resource.MustParse("20Gi")), new(resource.MustParse("1Gi"))
 		}),

@@ -8,6 +8,8 @@ import (
 	"sync"
 
 	"google.golang.org/grpc/credentials"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // Certificates contains the certificates of the last TLS handshake with a member. A certificate that was not seen is nil.
@@ -18,6 +20,22 @@ type Certificates struct {
 	CA *x509.Certificate
 	// Client is the client's certificate, if the member requested one.
 	Client *x509.Certificate
+	// Peer is the certificate that the member presents to other members. Only ReadPeerCertificate sees it.
+	Peer *x509.Certificate
+}
+
+// Validities returns the validity periods of the certificates that were seen.
+func (c Certificates) Validities() (all []model.Certificate) {
+	add := func(use model.CertificateUse, seen *x509.Certificate) {
+		if seen != nil {
+			all = append(all, model.Certificate{Use: use, NotBefore: seen.NotBefore, NotAfter: seen.NotAfter})
+		}
+	}
+	add(model.ServerCertificate, c.Server)
+	add(model.PeerCertificate, c.Peer)
+	add(model.ClientCertificate, c.Client)
+	add(model.CACertificate, c.CA)
+	return all
 }
 
 // Certificates returns the certificates of the last handshake.

@@ -248,6 +248,8 @@ type Member struct {
 	Stalled Fact[Condition] `json:",omitzero"`
 	// PeerTLS says whether all peer URLs that the running etcd advertises are https.
 	PeerTLS Fact[bool]
+	// PublishedCertificates is status.certificates. Use Certificates, which prefers the member's own response.
+	PublishedCertificates []Certificate `json:",omitempty"`
 	// DBSize, DBSizeInUse and DBSizeQuota are in bytes.
 	DBSize, DBSizeInUse, DBSizeQuota Fact[int64]
 	// Revision is the store's revision.

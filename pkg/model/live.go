@@ -102,9 +102,20 @@ func (c Certificate) DaysLeft(at time.Time) int {
 	return int(math.Ceil(c.NotAfter.Sub(at).Hours() / 24))
 }
 
-// FirstToExpire returns the certificate that expires first. ok is false if there are no certificates.
-func (l Live) FirstToExpire() (first Certificate, ok bool) {
-	for _, c := range l.Certificates {
+// Certificates returns the certificates that a query has seen, and the published certificates for the other purposes.
+func (m *Member) Certificates() []Certificate {
+	all := slices.Clip(m.Live.Value.Certificates)
+	for _, published := range m.PublishedCertificates {
+		if !slices.ContainsFunc(all, func(c Certificate) bool { return c.Use == published.Use }) {
+			all = append(all, published)
+		}
+	}
+	return all
+}
+
+// FirstToExpire returns the member's certificate that expires first. ok is false if no certificate is known.
+func (m *Member) FirstToExpire() (first Certificate, ok bool) {
+	for _, c := range m.Certificates() {
 		if !ok || c.NotAfter.Before(first.NotAfter) {
 			first, ok = c, true
 		}

@@ -324,6 +324,7 @@ func (r *ObserverReconciler) publish(ctx context.Context, sample *reading) error
 		sample.finished = true
 	}
 	want := observedStatus(m, sample.facts, sample.ready, r.Interval, now)
+	want.Certificates = sample.certificates()
 	events := observe.Update(want, &m.Status, sample.sample)
 	if sample.urgent || sample.withOthers || needsWrite(want, &m.Status, now) {
 		status, err := runtime.DefaultUnstructuredConverter.ToUnstructured(want)

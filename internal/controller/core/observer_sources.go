@@ -68,6 +68,7 @@ type sourcesRead struct {
 	hasSearchedSizes bool
 	// described is that list with its sizes, or nil if this member has never listed the snapshots. It outlasts the member's leadership.
 	described *v1alpha1.Snapshots
+	peer      lifecycle.PeerCertificate
 	// agentDropped is true once the status of a removed agent has been cleared.
 	agentDropped bool
 }
@@ -126,6 +127,7 @@ func (r *ObserverReconciler) inspect(ctx context.Context, spec *ClusterSpec, c *
 		if m.isPublishable {
 			wg.Go(func() {
 				r.readMetrics(ctx, spec, c, m)
+				r.readPeerCertificate(ctx, c, m)
 				r.readLog(ctx, m)
 				r.readCrash(ctx, spec, m)
 				r.readVolume(ctx, spec, m, tasks.Items)

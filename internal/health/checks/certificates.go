@@ -57,7 +57,7 @@ func (ck *Checker) checkCertificates() {
 func (ck *Checker) findOwnExpiring(m tally.Member) []expiry {
 	var due []model.Certificate
 	worst := finding.Notice
-	for _, c := range m.Live.Value.Certificates {
+	for _, c := range m.Certificates() {
 		severity := ck.rateExpiry(c)
 		own := c.Use == model.ServerCertificate || c.Use == model.PeerCertificate
 		if severity == finding.Notice || !own {
@@ -90,7 +90,7 @@ func (ck *Checker) findOwnExpiring(m tally.Member) []expiry {
 func (ck *Checker) findSharedExpiring() []expiry {
 	first := map[model.CertificateUse]model.Certificate{}
 	for _, m := range ck.State.Members() {
-		for _, c := range m.Live.Value.Certificates {
+		for _, c := range m.Certificates() {
 			if seen, ok := first[c.Use]; !ok || c.NotAfter.Before(seen.NotAfter) {
 				first[c.Use] = c
 			}

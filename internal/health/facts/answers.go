@@ -44,6 +44,23 @@ func dropResponse(m *model.Member) {
 	m.Live = model.Fact[model.Live]{Value: model.Live{Certificates: m.Live.Value.Certificates}}
 }
 
+// forgetOldCertificates removes the published certificates that may have been renewed since, because the member is stopped or nobody
+// publishes its status.
+func (fs *Facts) forgetOldCertificates() {
+	isOld := func(m model.Member) bool {
+		return len(m.PublishedCertificates) > 0 && (fs.IsScaledToZero() || !MayRun(m) || fs.DescribeStaleness(m) != "")
+	}
+	if !fs.HasMember(isOld) {
+		return
+	}
+	fs.Cluster.Members = slices.Clone(fs.Cluster.Members)
+	for i := range fs.Cluster.Members {
+		if m := &fs.Cluster.Members[i]; isOld(*m) {
+			m.PublishedCertificates = nil
+		}
+	}
+}
+
 // MayRun reports whether a member's etcd runs, or whether that is unknown.
 func MayRun(m model.Member) bool {
 	p, isKnown := m.PodState.Get()

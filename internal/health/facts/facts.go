@@ -34,6 +34,7 @@ func New(c model.Cluster, o Options, concluded tally.View) *Facts {
 		fs.setFailedQueryAside()
 	}
 	fs.forgetLostData()
+	fs.forgetOldCertificates()
 	fs.IsAnyServing = fs.HasMember(func(m model.Member) bool { return m.Live.Value.Serves || fs.IsFollowingLeader(m) })
 	return fs
 }

@@ -2,36 +2,21 @@ package live
 
 import (
 	"context"
-	"crypto/tls"
 	"crypto/x509"
-	"errors"
 	"net"
 	"net/url"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// peerCertificateTimeout is the timeout for reading a member's peer certificate. A firewall may drop connections to the peer port.
-const peerCertificateTimeout = time.Second
-
 // certificates records the validity periods of the certificates that were seen.
 func (m *query) certificates(peer *x509.Certificate) {
 	seen := m.client.Certificates()
-	m.live.Certificates = nil
-	for _, c := range []struct {
-		use  model.CertificateUse
-		cert *x509.Certificate
-	}{
-		{model.ServerCertificate, seen.Server}, {model.PeerCertificate, peer}, {model.ClientCertificate, seen.Client}, {model.CACertificate, seen.CA},
-	} {
-		if c.cert != nil {
-			m.live.Certificates = append(m.live.Certificates, model.Certificate{Use: c.use, NotBefore: c.cert.NotBefore, NotAfter: c.cert.NotAfter})
-		}
-	}
+	seen.Peer = peer
+	m.live.Certificates = seen.Validities()
 }
 
 // validityProblem returns why a certificate is outside its validity period. The result is empty if the certificate is valid or was not seen.
@@ -51,42 +36,34 @@ func (m *query) validityProblem(use model.CertificateUse) string {
 // peerCertificate reads the certificate that a member presents to other members. The result is nil if the member has no such certificate,
 // or if the peer port is unreachable.
 func (m *query) peerCertificate(ctx context.Context, id etcd.ID, list []etcd.Member) *x509.Certificate {
-	ctx, cancel := context.WithTimeout(ctx, peerCertificateTimeout+m.routeCost)
-	defer cancel()
 	i := slices.IndexFunc(list, func(e etcd.Member) bool { return e.ID == id })
 	if i < 0 {
 		return nil
 	}
-	for _, raw := range list[i].PeerURLs {
-		u, err := url.Parse(raw)
-		if err != nil || !strings.EqualFold(u.Scheme, "https") || u.Port() == "" {
-			continue
-		}
-		if client, err := url.Parse(m.live.Endpoint); err == nil && isLoopbackHost(u.Hostname()) {
-			u.Host = net.JoinHostPort(client.Hostname(), u.Port())
-		}
-		conn, err := m.route.DialPeer(ctx, u.Host)
-		if err != nil {
-			return nil
-		}
-		return readServerCertificate(ctx, conn, u.Hostname())
-	}
-	return nil
+	return m.readPeerCertificate(ctx, list[i].PeerURLs)
 }
 
-// readServerCertificate reads a server's certificate, and closes the connection when the server requests a client certificate. Only older versions of etcd
-// log a warning about the closed connection.
-func readServerCertificate(ctx context.Context, conn net.Conn, host string) *x509.Certificate {
-	defer conn.Close()
-	var seen *x509.Certificate
-	_ = tls.Client(conn, &tls.Config{
-		ServerName:         host,
-		InsecureSkipVerify: true, // only the dates are of interest, and the CA of peers is unknown
-		VerifyConnection:   func(state tls.ConnectionState) error { seen = state.PeerCertificates[0]; return nil },
-		GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) {
-			_ = conn.Close()
-			return nil, errors.New("no certificate for peers")
-		},
-	}).HandshakeContext(ctx)
-	return seen
+func (m *query) readPeerCertificate(ctx context.Context, peerURLs []string) *x509.Certificate {
+	ctx, cancel := context.WithTimeout(ctx, etcd.PeerCertificateTimeout+m.routeCost)
+	defer cancel()
+	return etcd.ReadPeerCertificate(ctx, peerURLs, func(ctx context.Context, address string) (net.Conn, error) {
+		host, port, _ := net.SplitHostPort(address)
+		if client, err := url.Parse(m.live.Endpoint); err == nil && isLoopbackHost(host) {
+			address = net.JoinHostPort(client.Hostname(), port)
+		}
+		return m.route.DialPeer(ctx, address)
+	})
+}
+
+// PeerCertificate returns the validity of the peer certificate of a member that has responded to Ask. The result is empty if the member has no
+// such certificate, or if the peer port is unreachable.
+func (l *Querier) PeerCertificate(ctx context.Context, c *model.Cluster, member *model.Member) []model.Certificate {
+	m := &query{Member: member, live: member.Live.Value}
+	i := slices.IndexFunc(m.live.List, func(e model.Listed) bool { return e.ID == member.ID.Value })
+	if i < 0 {
+		return nil
+	}
+	m.route = l.route(ctx, c, member)
+	defer m.close()
+	return etcd.Certificates{Peer: m.readPeerCertificate(ctx, m.live.List[i].PeerURLs)}.Validities()
 }

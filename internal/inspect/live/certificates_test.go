@@ -128,7 +128,7 @@ func TestDetails(t *testing.T) {
 			t.Fatal(err)
 		}
 		m := c.Members[0]
-		first, _ := m.Live.Value.FirstToExpire()
+		first, _ := m.FirstToExpire()
 		want, fsync := model.ServerCertificate, model.Latency{}
 		if details {
 			want, fsync = model.PeerCertificate, model.Latency{P99: 31840 * time.Microsecond, Count: 100}

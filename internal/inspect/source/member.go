@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -46,6 +47,8 @@ func member(o *memberObject) (model.Member, []model.Problem) {
 		m.State, m.SubState = model.Fact[string]{}, model.Fact[string]{}
 	}
 	m.PeerTLS = fact(&r, "status.peerTLSEnabled", st.PeerTLSEnabled, func(v bool) bool { return v })
+	reportMalformed(&r, "status.certificates", st.Certificates)
+	m.PublishedCertificates = lifecycle.ReadCertificates(st.Certificates.Value)
 	m.DBSize = intFact(&r, "status.dbSize", st.DBSize)
 	m.DBSizeInUse = intFact(&r, "status.dbSizeInUse", st.DBSizeInUse)
 	m.DBSizeQuota = intFact(&r, "status.dbSizeQuota", st.DBSizeQuota)

@@ -112,6 +112,8 @@ type memberStatus struct {
 	Version lax[string]   `json:"version"`
 	Alarms  lax[[]string] `json:"alarms"`
 
+	Certificates lax[[]v1alpha1.MemberCertificate] `json:"certificates"`
+
 	OtherAlarms      lax[[]v1alpha1.MemberAlarm] `json:"otherAlarms"`
 	Voters           lax[[]v1alpha1.Voter]       `json:"voters"`
 	LastVerification lax[*v1alpha1.Verification] `json:"lastVerification"`

@@ -26,6 +26,8 @@ func ChangedField(want, seen *v1alpha1.EtcdMemberStatus) string {
 		return "transitions"
 	case !equality.Semantic.DeepEqual(want.PeerTLSEnabled, seen.PeerTLSEnabled):
 		return "peerTLSEnabled"
+	case !equality.Semantic.DeepEqual(want.Certificates, seen.Certificates):
+		return "certificates"
 	case want.Version != seen.Version:
 		return "version"
 	case !slices.Equal(slices.Sorted(slices.Values(want.Alarms)), slices.Sorted(slices.Values(seen.Alarms))):

@@ -51,6 +51,9 @@ func WriteMember(w io.Writer, r health.Report, m health.MemberReport, o StatusOp
 		d.line("  Configured", onOff(m.PeerTLSConfigured))
 		d.line("  Desired", onOff(r.PeerTLSWanted))
 	}
+	for _, c := range m.Certificates() {
+		d.line("Certificate", fmt.Sprintf("%s, valid until %s (%s)", c.Use, c.NotAfter.UTC().Format("2006-01-02T15:04:05Z"), validity(c, r.At)))
+	}
 	d.line("Alarms", alarms(m, r.At))
 	d.section("Database")
 	d.line("  Size", size(m.DBSize))
@@ -214,9 +217,6 @@ func (d *description) observed(r health.Report, m health.MemberReport) {
 			d.line("  Reason", l.ServeErr)
 		}
 		d.line("  Leader", orUnknown(l.Leader))
-		for _, c := range l.Certificates {
-			d.line("  Certificate", fmt.Sprintf("%s, valid until %s (%s)", c.Use, c.NotAfter.UTC().Format("2006-01-02T15:04:05Z"), validity(c, r.At)))
-		}
 		d.line("  Fsync", latency(l.Fsync))
 		d.line("  Commit", latency(l.Commit))
 		for _, e := range l.List {

@@ -306,7 +306,7 @@ func newMemberStatus(m health.MemberReport, at time.Time) MemberStatus {
 		}
 	}
 	s.addObserved(m.Member)
-	s.addCertificatesAndLatencies(m.Live.Value, at)
+	s.addCertificatesAndLatencies(&m.Member, at)
 	if c, ok := m.Ready.Get(); ok {
 		s.Ready = &Ready{Status: c.Status, Reason: c.Reason, Message: c.Message, Since: document.Timestamp(c.Since)}
 	}

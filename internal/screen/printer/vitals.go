@@ -12,7 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Certificate is a certificate that was seen when the member was queried.
+// Certificate is a certificate that a query has seen, or that the member has published.
 type Certificate struct {
 	Use       string     `json:"use"`
 	NotBefore *time.Time `json:"notBefore,omitempty"`
@@ -21,8 +21,9 @@ type Certificate struct {
 }
 
 // addCertificatesAndLatencies adds the member's certificates and write latencies.
-func (s *MemberStatus) addCertificatesAndLatencies(l model.Live, at time.Time) {
-	for _, c := range l.Certificates {
+func (s *MemberStatus) addCertificatesAndLatencies(m *model.Member, at time.Time) {
+	l := m.Live.Value
+	for _, c := range m.Certificates() {
 		s.Certificates = append(s.Certificates, Certificate{
 			Use: string(c.Use), NotBefore: document.Timestamp(c.NotBefore), NotAfter: document.Timestamp(c.NotAfter), DaysLeft: c.DaysLeft(at),
 		})
@@ -38,7 +39,7 @@ func (s *MemberStatus) addCertificatesAndLatencies(l model.Live, at time.Time) {
 
 // firstToExpire returns the remaining validity and the purpose of the certificate that expires first, for example "12d peer".
 func firstToExpire(m health.MemberReport, at time.Time) string {
-	c, ok := m.Live.Value.FirstToExpire()
+	c, ok := m.FirstToExpire()
 	switch {
 	case !ok && strings.HasPrefix(m.Live.Value.Endpoint, "http://"):
 		return "" // printed as <none>
