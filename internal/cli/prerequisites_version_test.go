@@ -32,3 +32,25 @@ func TestOldControllerIsRefused(t *testing.T) {
 		}
 	}
 }
+
+// TestMoveNeedsNewController checks that no task is created for a controller that would ignore the place.
+func TestMoveNeedsNewController(t *testing.T) {
+	const objects = `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: main, namespace: ns}, spec: {replicas: 1,
+  selector: {matchLabels: {app: main}}, template: {spec: {containers: [{name: etcd, image: "etcd:v3.6.5", command: [etcd]}]}}}}
+---
+{apiVersion: druid.gardener.cloud/v1alpha1, kind: EtcdMember, metadata: {name: main-0, namespace: ns, uid: u},
+  spec: {clusterRef: {kind: StatefulSet, name: main}, podName: main-0}}
+---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: etcdmember-controller, namespace: etcdmember-system,
+  annotations: {etcdmember.github.io/schema-version: "%d"}}}`
+	for _, command := range []string{"roll-volumes main main-0 --to-node n1", "replace main-0 --to-zone a", "act roll-volume main-0 --to-node n1"} {
+		for schema, isRefused := range map[int]bool{11: true, 12: false} {
+			var stdout, stderr clitest.Buffer
+			s := listserver.Start(t, fmt.Sprintf(objects, schema))
+			code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, strings.Fields(command+" -n ns --dry-run=client")...)
+			if strings.Contains(stderr.String(), "needs at least 12") != isRefused || (isRefused && code != invocation.ExitRefused) {
+				t.Errorf("%s with schema version %d: got exit code %d and %s", command, schema, code, &stderr)
+			}
+		}
+	}
+}

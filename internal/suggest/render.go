@@ -29,7 +29,7 @@ var requiredFlags = map[string]struct {
 }
 
 var volumeFlags = []string{
-	"storage-class", "size", "volume-attributes-class", "renew", "created-before", "other-provisioner", "plan",
+	"storage-class", "size", "volume-attributes-class", "renew", "created-before", "other-provisioner", "to-node", "to-zone", "plan",
 }
 
 // fileFlags has the flag for a snapshot file, which etcdctl takes as an argument.

@@ -34,6 +34,8 @@ type Workload struct {
 	// Restarts is keyed by the name of the member's pod.
 	Restarts map[string]Restart
 	Owner    Owner
+	// Move is the zero value unless the task names a node or a zone for its member.
+	Move Move
 	// DeletesClaims is true if the PVCs are deleted together with the StatefulSet.
 	DeletesClaims bool
 	// HelmRelease names the Helm release that contains the StatefulSet. It is empty if there is none.

@@ -78,6 +78,9 @@ func validateConfig(c config, bad report) {
 	if soak := ptr.Deref(Soak(c), 0); soak < 0 || soak > 24*time.Hour {
 		bad("config."+string(typ)+".soak", "is %s, but must be between 0s and 24h", soak)
 	}
+	if IsMove(c) {
+		validateDestination("config."+string(typ), c, bad)
+	}
 	if validate := typ.info().validate; validate != nil {
 		validate(c, bad)
 	}
@@ -85,9 +88,9 @@ func validateConfig(c config, bad report) {
 
 func validateRollVolumes(c config, bad report) {
 	r := c.RollVolumes
-	renews := r.Renew != nil && *r.Renew
+	renews := ptr.Deref(r.Renew, false) || IsMove(c)
 	if r.StorageClassName == "" && r.Size == nil && r.VolumeAttributesClassName == "" && !renews {
-		bad("config.rollVolumes", "changes nothing: set storageClassName, size, volumeAttributesClassName or renew")
+		bad("config.rollVolumes", "changes nothing: set storageClassName, size, volumeAttributesClassName, renew, toNode or toZone")
 	}
 	if r.Size != nil && r.Size.Sign() <= 0 {
 		bad("config.rollVolumes.size", "is %s, but must be greater than 0", r.Size)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/following"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/taskcmd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
@@ -68,6 +69,9 @@ func (o *actOptions) requestAndFollow(ctx context.Context, targets []request.Tar
 		}
 	}
 	if _, err := o.checkHolds(ctx, targets); err != nil {
+		return err
+	}
+	if err := taskcmd.CheckControllerCanMove(ctx, o.Factory, v1alpha1.TaskConfig{RollVolumes: asked.RollVolume}); err != nil {
 		return err
 	}
 	o.announce(targets, asked)

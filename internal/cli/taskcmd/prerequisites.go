@@ -55,6 +55,9 @@ func (o *Command) CreateMembers(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 
 // CheckController refuses a task that the controller would never start, before the command asks or changes anything.
 func (o *Command) CheckController(ctx context.Context, namespace string, config v1alpha1.TaskConfig) error {
+	if err := CheckControllerCanMove(ctx, o.Factory, config); err != nil {
+		return err
+	}
 	if err := o.CheckInstalledController(ctx); err != nil || o.dryRun == kubeapi.DryRunClient {
 		return err
 	}

@@ -18,7 +18,7 @@ const FencedUsage = "Confirm that the etcd process of this `MEMBER`, whose node 
 
 func NewReplaceType() *Type {
 	soak := &soakFlag{}
-	fenced, allowLoss := "", false
+	fenced, allowLoss, to := "", false, &destinationFlags{}
 	return &Type{
 		Task:  task.Replace,
 		Short: "Replace a member that is corrupt, lost, or on a dead node",
@@ -40,15 +40,16 @@ taint node.kubernetes.io/out-of-service, or with --fenced MEMBER.`,
   kubectl etcdmember replace main-1 --fenced main-1`,
 		PlanSample: "kubectl etcdmember plan replace main-1",
 		StaticPods: "run 'doctor', which prints the manual steps for a member that is damaged or whose node is dead",
-		Add: func(cmd *cobra.Command, _ *invocation.Factory) {
+		Add: func(cmd *cobra.Command, f *invocation.Factory) {
 			soak.add(cmd.Flags())
+			to.add(cmd, f)
 			cmd.Flags().StringVar(&fenced, "fenced", "", FencedUsage+" Without a value, the flag applies to the member that is replaced.")
 			cmd.Flags().Lookup("fenced").NoOptDefVal = "true"
 			cmd.Flags().BoolVar(&allowLoss, "allow-data-loss", false, "Replace the member even if the member may have data that the other members lack. "+
 				"The old volume is kept.")
 		},
 		Config: func(fs *pflag.FlagSet) (v1alpha1.TaskConfig, error) {
-			r := &v1alpha1.Replace{Soak: soak.value(fs)}
+			r := &v1alpha1.Replace{Soak: soak.value(fs), ToNode: to.node, ToZone: to.zone}
 			is, err := strconv.ParseBool(cmp.Or(fenced, "false"))
 			if member := fs.Arg(fs.NArg() - 1); err != nil && fenced != member {
 				return v1alpha1.TaskConfig{}, fmt.Errorf("--fenced=%s is not the member to replace, %s", fenced, member)
@@ -59,7 +60,7 @@ taint node.kubernetes.io/out-of-service, or with --fenced MEMBER.`,
 			if allowLoss {
 				r.AllowDataLoss = new(true)
 			}
-			return v1alpha1.TaskConfig{Replace: r}, nil
+			return v1alpha1.TaskConfig{Replace: r}, to.check()
 		},
 	}
 }

@@ -29,7 +29,7 @@ var (
 var rollMethods = map[string]v1alpha1.RollMethod{"copy": v1alpha1.RollByCopy, "rejoin": v1alpha1.RollByRejoin}
 
 func NewRollVolumesType() *Type {
-	soak := &soakFlag{}
+	soak, to := &soakFlag{}, &destinationFlags{}
 	var class, attributes, size, archive, method, createdBefore string
 	var renew, keepTemplate, otherProvisioner bool
 	var maxDowntime time.Duration
@@ -42,8 +42,8 @@ as archives. At the end, the data of all members is compared. The volumes are ex
 With --method copy, a pod copies the volume while the member is running. The member is down for one restart, and keeps its ID.
 This method works for any StatefulSet, for a single member (with --allow-downtime), and for a hibernated cluster.
 
-With --method rejoin, the member starts with an empty volume and receives the data from the leader. This method can move a member
-to another node or zone. Rejoining requires at least three members.
+With --method rejoin, the member starts with an empty volume and receives the data from the leader. Rejoining requires at least
+three members. With --to-node or --to-zone, one member rejoins in that place, and no template changes.
 
 Without --method, the volumes are expanded in place if only the size grows and the storage class allows expansion. Otherwise, the
 volumes are copied. If a copy might not work, for example because a member has to leave its node, members that have the agent or
@@ -56,6 +56,9 @@ etcd-druid's backup sidecar rejoin instead. The plan shows which method was chos
 
   # Create new volumes of the same class, for example because the parameters of the class have changed
   kubectl etcdmember roll-volumes etcd/main --renew
+
+  # Move one member to another node
+  kubectl etcdmember roll-volumes main main-1 --to-node worker-4
 
   # Move the members to the nodes that the pod template now selects
   kubectl etcdmember roll-volumes main --method rejoin --renew
@@ -71,6 +74,7 @@ etcd-druid's backup sidecar rejoin instead. The plan shows which method was chos
 		Add: func(cmd *cobra.Command, f *invocation.Factory) {
 			fs := cmd.Flags()
 			soak.add(fs)
+			to.add(cmd, f)
 			fs.StringVar(&class, "storage-class", "", "StorageClass of the new volumes. Defaults to the class of the existing PVCs.")
 			fs.StringVar(&size, "size", "", "Size of the new volumes, for example 25Gi. Defaults to the size of the existing PVCs.")
 			fs.StringVar(&attributes, "volume-attributes-class", "", "VolumeAttributesClass of the new volumes. Defaults to the class of the existing PVCs.")
@@ -94,6 +98,10 @@ etcd-druid's backup sidecar rejoin instead. The plan shows which method was chos
 		},
 		Config: func(fs *pflag.FlagSet) (v1alpha1.TaskConfig, error) {
 			r := &v1alpha1.RollVolumes{StorageClassName: class, VolumeAttributesClassName: attributes, Soak: soak.value(fs)}
+			if err := to.check(); err != nil {
+				return v1alpha1.TaskConfig{}, err
+			}
+			r.ToNode, r.ToZone = to.node, to.zone
 			if renew = renew || createdBefore != "" || otherProvisioner; renew {
 				r.Renew = &renew
 			}
@@ -135,7 +143,8 @@ etcd-druid's backup sidecar rejoin instead. The plan shows which method was chos
 					return v1alpha1.TaskConfig{}, fmt.Errorf("invalid --archive %q: use RetainVolume", archive)
 				}
 			}
-			if class == "" && size == "" && attributes == "" && !renew {
+			hasSettings := class != "" || size != "" || attributes != ""
+			if !hasSettings && !renew && to.node+to.zone == "" {
 				return v1alpha1.TaskConfig{}, fmt.Errorf("nothing to change: set --storage-class, --size or --volume-attributes-class, or use --renew to create " +
 					"new volumes with the same settings")
 			}

@@ -79,7 +79,7 @@ func canaryName(cluster string, t *v1alpha1.EtcdMemberTask, words ...string) str
 
 // canaryMeta returns the metadata of a canary object. The labels of the cluster's own PVCs and pods are omitted, so that the cluster's
 // selectors do not match the object.
-func canaryMeta(name, pod string, t *v1alpha1.EtcdMemberTask, where worker.Place, pods int) metav1.ObjectMeta {
+func canaryMeta(name, pod string, t *v1alpha1.EtcdMemberTask, where model.Place, pods int) metav1.ObjectMeta {
 	return metav1.ObjectMeta{
 		Name: name, Namespace: t.Namespace,
 		Labels: map[string]string{
@@ -92,7 +92,7 @@ func canaryMeta(name, pod string, t *v1alpha1.EtcdMemberTask, where worker.Place
 }
 
 // createCanary creates the PVCs and the pod for one zone or node.
-func (c *Client) createCanary(ctx context.Context, wanted *statefulset.Manifest, t *v1alpha1.EtcdMemberTask, where worker.Place, pods int) error {
+func (c *Client) createCanary(ctx context.Context, wanted *statefulset.Manifest, t *v1alpha1.EtcdMemberTask, where model.Place, pods int) error {
 	cluster := wanted.Set.Name
 	name := canaryName(cluster, t, where.String())
 	claims := map[string]string{}
@@ -155,21 +155,21 @@ const maxNodes = 3
 
 // places returns the zones of the nodes that run the members' pods. It also returns up to maxNodes nodes that have no zone or cannot be
 // read. Nodes that the replacement pods do not select are left out, because the members leave those nodes.
-func (c *Client) places(ctx context.Context, cluster *model.Cluster, next corev1.PodSpec) ([]worker.Place, error) {
+func (c *Client) places(ctx context.Context, cluster *model.Cluster, next corev1.PodSpec) ([]model.Place, error) {
 	nodes := map[string]bool{}
 	for i := range cluster.Members {
 		if p, ok := cluster.Members[i].PodState.Get(); ok && p.Node != "" {
 			nodes[p.Node] = true
 		}
 	}
-	zones, alone := map[worker.Place]bool{}, []worker.Place{}
+	zones, alone := map[model.Place]bool{}, []model.Place{}
 	for _, name := range slices.SortedFunc(maps.Keys(nodes), model.CompareNatural) {
 		node, err := c.api.Core.Nodes().Get(ctx, name, metav1.GetOptions{})
 		switch {
 		case apierrors.IsNotFound(err):
 			continue
 		case apierrors.IsForbidden(err):
-			alone = append(alone, worker.Place{Node: name})
+			alone = append(alone, model.Place{Node: name})
 			continue
 		case err != nil:
 			return nil, fmt.Errorf("reading node %s: %w", name, err)
@@ -178,15 +178,15 @@ func (c *Client) places(ctx context.Context, cluster *model.Cluster, next corev1
 			continue
 		}
 		if zone := node.Labels[corev1.LabelTopologyZone]; zone != "" {
-			zones[worker.Place{Zone: zone}] = true
+			zones[model.Place{Zone: zone}] = true
 		} else {
-			alone = append(alone, worker.Place{Node: name})
+			alone = append(alone, model.Place{Node: name})
 		}
 	}
-	all := slices.SortedFunc(maps.Keys(zones), func(a, b worker.Place) int { return strings.Compare(a.Zone, b.Zone) })
+	all := slices.SortedFunc(maps.Keys(zones), func(a, b model.Place) int { return strings.Compare(a.Zone, b.Zone) })
 	all = append(all, alone[:min(len(alone), maxNodes)]...)
 	if len(all) == 0 {
-		all = []worker.Place{{}}
+		all = []model.Place{{}}
 	}
 	return all, nil
 }

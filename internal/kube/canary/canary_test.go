@@ -33,7 +33,7 @@ func TestCanaryPod(t *testing.T) {
 		{MatchExpressions: []corev1.NodeSelectorRequirement{{Key: "a", Operator: corev1.NodeSelectorOpExists}}},
 		{MatchExpressions: []corev1.NodeSelectorRequirement{{Key: "b", Operator: corev1.NodeSelectorOpExists}}},
 	}}}}
-	where := worker.Place{Zone: "z1"}
+	where := model.Place{Zone: "z1"}
 	pod := worker.IdlePod(workersOf(t, spec), map[string]string{"db": "c1", "wal": "c2"}, canaryMeta("p", "p", task, where, 2), where)
 	inZone := corev1.NodeSelectorRequirement{Key: "topology.kubernetes.io/zone", Operator: corev1.NodeSelectorOpIn, Values: []string{"z1"}}
 	no, grace, user, group, yes := false, int64(1), int64(1), int64(2), true
@@ -76,7 +76,7 @@ func TestCanaryPod(t *testing.T) {
 	t.Run("on a node", func(t *testing.T) {
 		spec := *spec
 		spec.Affinity = nil
-		pod := worker.IdlePod(workersOf(t, &spec), map[string]string{"db": "c1"}, metav1.ObjectMeta{}, worker.Place{Node: "n1"})
+		pod := worker.IdlePod(workersOf(t, &spec), map[string]string{"db": "c1"}, metav1.ObjectMeta{}, model.Place{Node: "n1"})
 		want := []corev1.NodeSelectorTerm{{MatchFields: []corev1.NodeSelectorRequirement{{Key: "metadata.name", Operator: "In", Values: []string{"n1"}}}}}
 		if d := cmp.Diff(want, pod.Spec.Affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution.NodeSelectorTerms); d != "" {
 			t.Errorf("(-want +got):\n%s", d)
@@ -85,7 +85,7 @@ func TestCanaryPod(t *testing.T) {
 	t.Run("anywhere", func(t *testing.T) {
 		spec := *spec
 		spec.Affinity = nil
-		if pod := worker.IdlePod(workersOf(t, &spec), map[string]string{"db": "c1"}, metav1.ObjectMeta{}, worker.Place{}); pod.Spec.Affinity != nil {
+		if pod := worker.IdlePod(workersOf(t, &spec), map[string]string{"db": "c1"}, metav1.ObjectMeta{}, model.Place{}); pod.Spec.Affinity != nil {
 			t.Errorf("%+v", pod)
 		}
 	})

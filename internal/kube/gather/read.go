@@ -132,6 +132,9 @@ func (c *Client) readPods(ctx context.Context, w *model.Workload, cluster *model
 	if w.Restarts, err = c.readRestarts(ctx, cluster, t, &set.Set, pods.Value); err != nil {
 		return err
 	}
+	if err := c.readMove(ctx, w, cluster, t, &set.Set, pods.Value); err != nil {
+		return err
+	}
 	w.Hashed = measure.ListHashed(t, pods.Value)
 	if t.Spec.Config.Defragment != nil || mayNeedDataSearch(w.Restarts) {
 		if w.Measurements, err = c.measure.Read(ctx, cluster, t, pods.Value); err != nil {

@@ -91,7 +91,7 @@ func (c *Client) createPlaceholder(ctx context.Context, t *v1alpha1.EtcdMemberTa
 	if err != nil {
 		return nil, err
 	}
-	pod := worker.IdlePod(w, nil, copyMeta(t, name), worker.Place{})
+	pod := worker.IdlePod(w, nil, copyMeta(t, name), model.Place{})
 	pod.Finalizers, pod.Spec.SchedulingGates = []string{v1alpha1.FinalizerHold}, []corev1.PodSchedulingGate{holdGate}
 	created, err := c.workers.Admit(ctx, w, pod, kubeclient.CreateOptions())
 	if err != nil {

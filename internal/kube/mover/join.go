@@ -14,6 +14,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
@@ -212,7 +213,7 @@ func (c *Client) replaceJoinPod(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 		worker.AddReadinessProbe(pod)
 	}
 	worker.EnsureFSGroup(pod)
-	placeLikeMember(pod, set, m.Pod)
+	placeLikeMember(pod, set, m.Pod, task.Destination(t.Spec.Config))
 	return c.workers.Create(ctx, w, pod)
 }
 
@@ -232,8 +233,8 @@ func (c *Client) claimsOfNewVolumes(ctx context.Context, t *v1alpha1.EtcdMemberT
 		stand := volumes.NewStandIn(set, origins[i], copyMeta(t, volumes.CopyStandIn(t, move.Name)))
 		if node == "" {
 			// The scout has the helper pod's name, so that the task waits for the scout and deletes the scout like any helper pod.
-			scout := worker.IdlePod(w, nil, copyMeta(t, copierName(t, m.Pod)), worker.Place{})
-			placeLikeMember(scout, set, m.Pod)
+			scout := worker.IdlePod(w, nil, copyMeta(t, copierName(t, m.Pod)), model.Place{})
+			placeLikeMember(scout, set, m.Pod, task.Destination(t.Spec.Config))
 			if node, err = c.nodeFor(ctx, w, stand, scout); err != nil {
 				return nil, err
 			}

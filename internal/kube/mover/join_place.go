@@ -19,8 +19,8 @@ import (
 )
 
 // placeLikeMember schedules a helper pod where the member's replacement pod may run, because the new volumes may be bound to that node or
-// zone. The member's current pod is ignored, because that pod will be deleted.
-func placeLikeMember(pod *corev1.Pod, set *appsv1.StatefulSet, member string) {
+// zone. The member's current pod is ignored, because that pod will be deleted. to is the place that the task names, if any.
+func placeLikeMember(pod *corev1.Pod, set *appsv1.StatefulSet, member string, to model.Place) {
 	others := func(selector *metav1.LabelSelector) *metav1.LabelSelector {
 		if selector = selector.DeepCopy(); selector != nil {
 			selector.MatchExpressions = append(selector.MatchExpressions, metav1.LabelSelectorRequirement{
@@ -31,6 +31,7 @@ func placeLikeMember(pod *corev1.Pod, set *appsv1.StatefulSet, member string) {
 	}
 	from := set.Spec.Template.Spec.DeepCopy()
 	pod.Spec.Affinity = cmp.Or(from.Affinity, &corev1.Affinity{})
+	worker.RequirePlace(pod, to)
 	apart := cmp.Or(pod.Spec.Affinity.PodAntiAffinity, &corev1.PodAntiAffinity{})
 	pod.Spec.Affinity.PodAntiAffinity = apart
 	preferred := &apart.PreferredDuringSchedulingIgnoredDuringExecution

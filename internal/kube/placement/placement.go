@@ -50,7 +50,7 @@ func (r *Reader) Read(ctx context.Context, name string, old, fresh []string) (mo
 	}
 	if err == nil && len(r.NewTopologies) > 0 {
 		next := r.replacementPod(pod)
-		next.Volumes = []*corev1.PersistentVolume{volumeIn(r.NewTopologies)}
+		next.Volumes = []*corev1.PersistentVolume{VolumeIn(r.NewTopologies)}
 		_, why, unread := r.fittingNodes(ctx, next, nil)
 		facts.NoNodeInClass = why != "" && unread == nil
 	}
@@ -74,8 +74,8 @@ func (r *Reader) Read(ctx context.Context, name string, old, fresh []string) (mo
 	return facts, nil
 }
 
-// volumeIn returns a volume that every node in the topologies can mount.
-func volumeIn(topologies []corev1.TopologySelectorTerm) *corev1.PersistentVolume {
+// VolumeIn returns a volume that every node in the topologies can mount.
+func VolumeIn(topologies []corev1.TopologySelectorTerm) *corev1.PersistentVolume {
 	required := &corev1.NodeSelector{}
 	for _, topology := range topologies {
 		var term corev1.NodeSelectorTerm
@@ -131,13 +131,9 @@ type choice struct {
 // choose finds the nodes for the replacement of a pod with these volumes.
 func (r *Reader) choose(ctx context.Context, pod *corev1.Pod, own *corev1.Node, volumes []string) (choice, error) {
 	next := r.replacementPod(pod)
-	for _, name := range volumes {
-		switch v, err := r.Core.PersistentVolumes().Get(ctx, name, metav1.GetOptions{}); {
-		case err == nil:
-			next.Volumes = append(next.Volumes, v)
-		case !apierrors.IsNotFound(err):
-			return choice{}, err
-		}
+	var err error
+	if next.Volumes, err = r.readVolumes(ctx, volumes); err != nil {
+		return choice{}, err
 	}
 	fit, why, err := r.fittingNodes(ctx, next, own)
 	if err != nil || len(fit) == 0 {
@@ -145,6 +141,19 @@ func (r *Reader) choose(ctx context.Context, pod *corev1.Pod, own *corev1.Node, 
 	}
 	requests, err := r.checkRequests(ctx, next, pod, own, fit)
 	return choice{fit, requests}, err
+}
+
+// readVolumes reads the named volumes, and omits a volume that does not exist.
+func (r *Reader) readVolumes(ctx context.Context, names []string) (volumes []*corev1.PersistentVolume, err error) {
+	for _, name := range names {
+		switch v, err := r.Core.PersistentVolumes().Get(ctx, name, metav1.GetOptions{}); {
+		case err == nil:
+			volumes = append(volumes, v)
+		case !apierrors.IsNotFound(err):
+			return nil, err
+		}
+	}
+	return volumes, nil
 }
 
 // fittingNodes returns nodes that fit a replacement pod, or why none does. If the old pod's own node fits, others may be left out.

@@ -94,7 +94,7 @@ func (c *Client) tryWorker(ctx context.Context, t *v1alpha1.EtcdMemberTask, runs
 		return err
 	}
 	meta := kubeclient.TaskOwned(t, "dry-run")
-	pod := worker.IdlePod(w, map[string]string{"data": meta.Name}, meta, worker.Place{})
+	pod := worker.IdlePod(w, map[string]string{"data": meta.Name}, meta, model.Place{})
 	if runsAgent {
 		agent := cmp.Or(c.agentImage, w.AgentImage())
 		if agent == "" {

@@ -153,7 +153,7 @@ func TestWorkerIsLikeMembers(t *testing.T) {
 	w.Members.Labels = map[string]string{"app": "etcd", "sidecar.istio.io/inject": "false", "networking.gardener.cloud/to-dns": "allowed", "notistio.io/x": "y"}
 	w.Members.Annotations = map[string]string{"linkerd.io/inject": "disabled", "prometheus.io/scrape": "true"}
 	job := (&Snapshots{Image: "agent:1", Claim: "backups"}).newPod(w)
-	canary := worker.IdlePod(w, nil, metav1.ObjectMeta{}, worker.Place{})
+	canary := worker.IdlePod(w, nil, metav1.ObjectMeta{}, model.Place{})
 	for _, pod := range []*corev1.Pod{job, canary} {
 		s := pod.Spec
 		if s.ServiceAccountName != "etcd" || *s.AutomountServiceAccountToken || len(s.ImagePullSecrets) != 1 || len(s.Tolerations) != 1 {

@@ -51,20 +51,32 @@ func (c *Client) ReadClasses(ctx context.Context, names []string) (model.Fact[ma
 
 // Available returns the size of the largest unclaimed volume of a StorageClass. The result is unknown without permission to list volumes.
 func (c *Client) Available(ctx context.Context, class string) (model.Fact[int64], error) {
-	list, err := c.api.Core.PersistentVolumes().List(ctx, metav1.ListOptions{})
+	unclaimed, err := c.Unclaimed(ctx, class)
 	if apierrors.IsForbidden(err) {
 		return model.Fact[int64]{}, nil
 	}
 	if err != nil {
-		return model.Fact[int64]{}, fmt.Errorf("listing PersistentVolumes: %w", err)
+		return model.Fact[int64]{}, err
 	}
 	largest := int64(0)
-	for i := range list.Items {
-		if v := &list.Items[i]; v.Spec.StorageClassName == class && v.Status.Phase == corev1.VolumeAvailable {
-			largest = max(largest, v.Spec.Capacity.Storage().Value())
-		}
+	for _, v := range unclaimed {
+		largest = max(largest, v.Spec.Capacity.Storage().Value())
 	}
 	return model.Known(largest, model.SourceWorkload, time.Now()), nil
+}
+
+// Unclaimed lists the volumes of a StorageClass that a new PVC can bind.
+func (c *Client) Unclaimed(ctx context.Context, class string) (unclaimed []*corev1.PersistentVolume, err error) {
+	list, err := c.api.Core.PersistentVolumes().List(ctx, metav1.ListOptions{})
+	if err != nil {
+		return nil, fmt.Errorf("listing PersistentVolumes: %w", err)
+	}
+	for i := range list.Items {
+		if v := &list.Items[i]; v.Spec.StorageClassName == class && v.Status.Phase == corev1.VolumeAvailable {
+			unclaimed = append(unclaimed, v)
+		}
+	}
+	return unclaimed, nil
 }
 
 // AllowedTopologies returns where a StorageClass can create volumes. It returns nil if the class has no such limit. Read errors are ignored,

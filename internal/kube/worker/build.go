@@ -208,7 +208,7 @@ func (c *Client) ReadBuilder(ctx context.Context, cluster model.Key) (w Builder,
 
 // IdlePod returns a pod that runs no program, and that mounts PVCs at the same paths as the members. claims maps the names of volume claim
 // templates to PVC names.
-func IdlePod(w Builder, claims map[string]string, meta metav1.ObjectMeta, where Place) *corev1.Pod {
+func IdlePod(w Builder, claims map[string]string, meta metav1.ObjectMeta, where model.Place) *corev1.Pod {
 	pod := w.pod(meta, w.Etcd.Name)
 	own := &pod.Spec.Containers[0]
 	// Nothing runs in the pod, so the pod needs minimal resources and must not preempt other pods.
@@ -218,7 +218,7 @@ func IdlePod(w Builder, claims map[string]string, meta metav1.ObjectMeta, where 
 	if a := pod.Spec.Affinity; a != nil && a.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution != nil {
 		terms = a.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution.NodeSelectorTerms
 	}
-	if terms = where.restrict(terms); len(terms) > 0 {
+	if terms = restrict(terms, where); len(terms) > 0 {
 		pod.Spec.Affinity = &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{
 			RequiredDuringSchedulingIgnoredDuringExecution: &corev1.NodeSelector{NodeSelectorTerms: terms}}}
 	}

@@ -17,7 +17,7 @@ import (
 // ImagePod returns an idle pod on a node, with a container for each image and pull policy of the members. The images of init containers get
 // ordinary containers, because an idle init container would fail the pod.
 func ImagePod(w Builder, meta metav1.ObjectMeta, node string) *corev1.Pod {
-	pod := IdlePod(w, nil, meta, Place{})
+	pod := IdlePod(w, nil, meta, model.Place{})
 	// The pod bypasses the scheduler, so a full node rejects the pod at once, and no autoscaler adds a node.
 	pod.Spec.NodeName, pod.Spec.Affinity, pod.Spec.NodeSelector = node, nil, nil
 	// Under the least CPU limit, the container runtime needs seconds to find out that the command does not exist.

@@ -1,6 +1,7 @@
 package worker
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -11,25 +12,24 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	scheduling "k8s.io/component-helpers/scheduling/corev1"
 	"k8s.io/utils/ptr"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Place is the zone or the node in which to create and mount a volume. The zero value means any node.
-type Place struct{ Zone, Node string }
-
-func (p Place) String() string {
-	switch {
-	case p.Zone != "":
-		return "zone " + p.Zone
-	case p.Node != "":
-		return "node " + p.Node
-	default:
-		return "any node"
+// RequirePlace adds the place to the required node affinity of a pod, which must have an affinity.
+func RequirePlace(pod *corev1.Pod, p model.Place) {
+	if p == (model.Place{}) {
+		return
 	}
+	nodes := cmp.Or(pod.Spec.Affinity.NodeAffinity, &corev1.NodeAffinity{})
+	own := ptr.Deref(nodes.RequiredDuringSchedulingIgnoredDuringExecution, corev1.NodeSelector{})
+	nodes.RequiredDuringSchedulingIgnoredDuringExecution = &corev1.NodeSelector{NodeSelectorTerms: restrict(own.NodeSelectorTerms, p)}
+	pod.Spec.Affinity.NodeAffinity = nodes
 }
 
 // restrict restricts a pod's node selector terms to the place.
-func (p Place) restrict(terms []corev1.NodeSelectorTerm) []corev1.NodeSelectorTerm {
-	if p == (Place{}) {
+func restrict(terms []corev1.NodeSelectorTerm, p model.Place) []corev1.NodeSelectorTerm {
+	if p == (model.Place{}) {
 		return terms
 	}
 	if len(terms) == 0 {
@@ -53,7 +53,7 @@ func RunOn(pod *corev1.Pod, node string) {
 		return
 	}
 	pod.Spec.Affinity = &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{
-		RequiredDuringSchedulingIgnoredDuringExecution: &corev1.NodeSelector{NodeSelectorTerms: Place{Node: node}.restrict(nil)},
+		RequiredDuringSchedulingIgnoredDuringExecution: &corev1.NodeSelector{NodeSelectorTerms: restrict(nil, model.Place{Node: node})},
 	}}
 	pod.Spec.Tolerations = append(slices.Clone(pod.Spec.Tolerations), corev1.Toleration{Key: corev1.TaintNodeUnschedulable, Operator: corev1.TolerationOpExists})
 }

@@ -52,6 +52,9 @@ func buildView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, 
 	v := view.View{Now: now, Key: c.Key, Wanted: c.Wanted.Or(0), Hibernated: c.Wanted.Or(-1) == 0, Task: readTask(t), External: ExplainExternal(c)}
 	v.Hibernating, v.LargestDB = hibernates && !v.Hibernated, estimate.LargestDatabase(c, t)
 	b := viewBuilder{State: &state.State{View: &v}, cluster: c, objects: w, task: t}
+	if v.Storage.To = task.Destination(t.Spec.Config); w != nil {
+		v.Storage.Move = w.Move
+	}
 	b.chooseVolumeMethod(copies)
 	b.chooseJoinMethod()
 	// A member that has lost its volume can start a cluster of its own. Such a split blocks tasks, so the task that replaces this member ignores

@@ -19,7 +19,8 @@ import (
 // isMethodOpen reports whether the task changes volumes, and neither the user nor the start of the task has fixed the method.
 func isMethodOpen(v *view.View, t *v1alpha1.EtcdMemberTask) bool {
 	r, hasBegun := t.Spec.Config.RollVolumes, readMethod(t) != "" || t.Status.StartedAt != nil
-	return r != nil && r.Method == "" && !hasBegun && v.Workload.Gone == ""
+	isUnnamed := r != nil && r.Method == "" && !v.Storage.IsMove()
+	return isUnnamed && !hasBegun && v.Workload.Gone == ""
 }
 
 // mustCopy reports whether expanding or rejoining is refused. A rejoin is also ruled out if the cluster has no PodDisruptionBudget, because rejoining

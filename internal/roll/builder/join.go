@@ -31,6 +31,9 @@ func (b *viewBuilder) chooseJoinMethod() {
 		s.Join = view.JoinByKeeper
 	case i >= 0, b.objects.Keeper == "" && b.cluster.Key.Kind == model.KindStatefulSet:
 		s.Join = view.JoinByTask
+	case s.IsMove():
+		// The StatefulSet's pod could get its volumes on any node.
+		s.Join = view.JoinByKeeper
 	case s.RejoinRequested:
 		// With a keeper, a roll changes the claim templates first, unless they must stay as they are.
 		if b.cluster.Key.Kind == model.KindStatefulSet && b.deriveIntent(b.deriveTarget()) != (model.ClaimIntent{}) {

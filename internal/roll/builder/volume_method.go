@@ -25,10 +25,11 @@ func (b *viewBuilder) chooseVolumeMethod(copies bool) {
 		return
 	}
 	s.Copy = copies || r.Method == v1alpha1.RollByCopy
-	s.Expand = !s.Copy && r.Method == "" && b.canExpand(b.deriveTarget(), b.objects.Classes.Value)
+	s.Expand = !s.Copy && r.Method == "" && !s.IsMove() && b.canExpand(b.deriveTarget(), b.objects.Classes.Value)
 	// By default, the templates are kept if the PVCs already differ from them on purpose, or if an operator or a GitOps tool would revert the
 	// change.
 	s.KeepTemplate = b.explainFixedTemplate() != "" || ptr.Deref(r.KeepTemplate, b.cluster.ClaimIntent != model.ClaimIntent{} || b.objects.Owner.Name != "")
+	s.KeepTemplate = s.KeepTemplate || s.IsMove()
 	b.choosePartial()
 }
 

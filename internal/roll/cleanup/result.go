@@ -26,6 +26,10 @@ func DescribeResult(s *state.State) string {
 	}
 	switch {
 	case len(named) == 0:
+	case s.Storage.To.Node != "":
+		return named[0] + " runs on " + s.Storage.To.String()
+	case s.Storage.To.Zone != "":
+		return named[0] + " runs in " + s.Storage.To.String()
 	case s.Task.Type == view.RollVolumes:
 		// A skipped member matched the request already, so these three types list all named members.
 		return subject(named, "has the requested volumes", "have the requested volumes")

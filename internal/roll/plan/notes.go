@@ -34,7 +34,7 @@ func Notes(v view.View) []string {
 		notes = noteUpgrade(s)
 	}
 	notes = append(append(notes, noteReplacementPods(s)...), noteColdCache(s))
-	notes = append(notes, noteOwner(s), noteSharedNode(s), noteCrowdedNode(s), noteUnreadNodes(s), engine.DescribeVersionDefect(s))
+	notes = append(notes, noteOwner(s), noteSharedNode(s), noteCrowdedNode(s), noteMove(s), noteUnreadNodes(s), engine.DescribeVersionDefect(s))
 	return slices.DeleteFunc(append(notes, noteRepairOnly(s), noteOwnCluster(s), noteOriginalData(s), noteHold(s)), func(n string) bool { return n == "" })
 }
 
@@ -227,7 +227,23 @@ func noteCrowdedNode(s *state.State) string {
 	return m.Name + " has to leave its node, and fits only beside other members. Quorum would then depend on one node. Add or free a node first"
 }
 
+// noteMove warns if quorum depends on the node or the zone to which the member moves.
+func noteMove(s *state.State) string {
+	const shared = "%d of %d members will run %s, so the cluster loses quorum if that %s fails"
+	switch move, spare := s.Storage.Move, s.FaultTolerance(); {
+	case !s.Storage.MustMove() || s.Wanted < 3:
+	case move.OnNode > spare:
+		return fmt.Sprintf(shared, move.OnNode, s.Wanted, "on node "+move.Node, "node")
+	case move.InZone > spare:
+		return fmt.Sprintf(shared, move.InZone, s.Wanted, "in zone "+move.Zone, "zone")
+	}
+	return ""
+}
+
 func noteUnreadNodes(s *state.State) string {
+	if s.Storage.Move.Unread {
+		return "nodes or volumes could not be read, so only the controller checks " + s.Storage.To.String()
+	}
 	if s.Find(func(m *view.Member) bool { return m.Restart.NodesUnread }) == nil {
 		return ""
 	}

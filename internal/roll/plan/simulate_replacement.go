@@ -58,6 +58,7 @@ func simulateJoinWait(s *state.State, m *view.Member) bool {
 	// from the two IDs that someone has removed the learner.
 	m.Claims, m.Join.Learner = nil, "" // simulateReturn creates the new PVCs.
 	simulateReturn(s, m)
+	s.Storage.Move.Arrived = true
 	if m.Join.Added {
 		// simulateReturn has made the member a voter. A learner that the task has added still needs the step PromoteLearner.
 		s.Membership.Learners++

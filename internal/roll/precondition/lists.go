@@ -113,6 +113,7 @@ var (
 		checkDataWasKept,
 		checkClusterMatchesBaseline,
 		checkMemberIsAsRequested,
+		checkMemberHasMoved,
 		ensureMemberHasSoaked,
 		checkMemberReachesPeers,
 	}

@@ -23,6 +23,7 @@ var byTaskEffect = []struct {
 	{state.RestartsPods, checkBudgetProtectsQuorum},
 	{state.RepairsMember | state.CreatesEmptyClaims, forTaskMembers(checkNodeIsFenced)},
 	{volumeChanges, checkVolumesCanBeMade},
+	{state.CreatesEmptyClaims, checkMemberCanMove},
 	{state.CopiesVolumes, forTaskMembers(checkDataCanBeCopied)},
 	{state.CopiesVolumes, forTaskMembers(checkRestartFitsDowntime)},
 	{state.ReplacesData, forAllMembers(checkNoKnownBadVersion)},

@@ -33,8 +33,11 @@ type Storage struct {
 	WhyNotCopy string
 	// Requested has the settings that the user has named.
 	Requested model.ClaimIntent
-	// RejoinRequested is true if the user has named the method rejoin, which is how members move to other nodes.
+	// RejoinRequested is true if the user has named the method rejoin or a place. Rejoining is how members move to other nodes.
 	RejoinRequested bool
+	// To is the node or zone that the task names for its member, or the zero value. Move has the facts about that place.
+	To   model.Place
+	Move model.Move
 	// Join is set if the task creates the PVCs itself.
 	Join JoinMethod
 	// KeepTemplate is true if only the PVCs change. Intent is how the PVCs then differ from their templates. RecordedIntent is the difference that is
@@ -63,6 +66,12 @@ type Storage struct {
 	Objection safety.Objection
 	Shared    string
 }
+
+// IsMove reports whether the task names a node or a zone for its member.
+func (s Storage) IsMove() bool { return s.To != model.Place{} }
+
+// MustMove reports whether the member is not yet in the place that the task names.
+func (s Storage) MustMove() bool { return s.IsMove() && !s.Move.Arrived }
 
 // Method returns how the task changes volumes, in the form that the task's status stores.
 func (s Storage) Method() v1alpha1.VolumeMethod {

@@ -86,6 +86,8 @@ func (p *page) headline(t *v1alpha1.EtcdMemberTask) {
 func title(t *v1alpha1.EtcdMemberTask) string {
 	cluster, members := task.Key(t).Argument(), plural.Enumerate(t.MemberNames())
 	switch c := t.Spec.Config; {
+	case task.IsMove(c):
+		return "Moving " + members + " of " + cluster + " to " + task.Destination(c).String()
 	case c.RollVolumes != nil && describeVolumes(c.RollVolumes) != "":
 		return "Moving " + cluster + " to " + describeVolumes(c.RollVolumes)
 	case c.RollVolumes != nil:

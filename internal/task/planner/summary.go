@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/builder"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -42,7 +43,7 @@ func summarize(p *document.TaskPlan, v *view.View, c *model.Cluster, w *model.Wo
 	}
 	s := &summary{plan: p, view: v, cluster: c, covered: covered, whyCopy: whyCopy}
 	lines := []document.SummaryLine{
-		{Label: "Change", Text: s.change()}, {Label: "Method", Text: s.method()}, {Label: "Workload", Text: s.workload()},
+		{Label: "Move", Text: s.move()}, {Label: "Change", Text: s.change()}, {Label: "Method", Text: s.method()}, {Label: "Workload", Text: s.workload()},
 		{Label: "Order", Text: s.order()},
 		{Label: "Skipped", Text: strings.Join(s.members(step.SkipMember), ", ")},
 		{Label: downtimeLabel, Text: s.downtime()}, {Label: "Duration", Text: s.duration()}, {Label: "Compared", Text: s.compared()},
@@ -101,6 +102,15 @@ func fromTo(what, from, to string) string {
 		return what + " stays " + from
 	}
 	return what + " " + from + " -> " + to
+}
+
+// move says from where to where the member moves. It returns an empty string if the task names no place, or changes no member.
+func (s *summary) move() string {
+	if !s.view.Storage.IsMove() || len(s.members()) == 0 {
+		return ""
+	}
+	from := ptr.Deref(s.cluster.Member(s.members()[0]), model.Member{}).PodState.Value.Node
+	return strings.TrimSpace(advice.Prefixed("from node ", from) + " to " + s.view.Storage.To.String())
 }
 
 func (s *summary) change() string {
@@ -185,6 +195,9 @@ func (s *summary) method() string {
 	case !v.Storage.Copy:
 		s.coverMethodNote()
 		const effect = "Each member gets an empty volume, a new ID, and its data from the leader"
+		if v.Storage.IsMove() {
+			return "rejoin, since a copy cannot leave its node. The member gets an empty volume, a new ID, and its data from the leader"
+		}
 		if s.plan.Task.Spec.Config.RequestsRejoin() {
 			return "rejoin, since that method was requested. " + effect
 		}

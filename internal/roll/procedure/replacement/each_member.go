@@ -21,9 +21,9 @@ func (p eachMember) Effects() state.Effects {
 	return p.whileHeld.Effects()&^state.RepairsMember | state.InterruptsMembers
 }
 
-// NeedsChange reports whether the member's volumes differ from the request.
+// NeedsChange reports whether the member's volumes differ from the request, or the member has to move.
 func (eachMember) NeedsChange(s *state.State, m *view.Member) bool {
-	return rejoin.Procedure{}.NeedsChange(s, m)
+	return (m.Task && s.Storage.MustMove()) || rejoin.Procedure{}.NeedsChange(s, m)
 }
 
 // Conclude changes the claim templates.

@@ -86,7 +86,8 @@ func explainFailure(s *state.State, m *view.Member) string {
 	case late != "":
 		return "the pod that tests the new volumes " + late
 	}
-	return ""
+	// The new volumes are recorded before the member is stopped, so this also checks their node affinity in time.
+	return precondition.ExplainWrongDestination(s, m)
 }
 
 // shouldGiveUp reports whether an aborted task has waited long enough for the member.
