@@ -117,6 +117,7 @@ var (
 		checkDataWasKept,
 		checkClusterMatchesBaseline,
 		checkMemberIsAsRequested,
+		checkMemberHasMoved,
 		ensureMemberHasSoaked,
 		checkMemberReachesPeers,
 	}
