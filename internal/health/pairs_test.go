@@ -174,7 +174,8 @@ func TestLastStepOfPairs(t *testing.T) {
 		"Stop the clients until you have replaced main-1", "except main-1")
 	// A member that is only cut off may still settle the dispute.
 	wantAdvice(t, Judge(byPods(3, servingAll, damaged, leaderless(missesPeer, 2), disputed), Options{Now: now}), "etcdmember restore", "copy the data of every member")
-	wantAdvice(t, Judge(byPods(3, servingAll, foreignAlarm, differs), Options{Now: now}), "AlarmRaised", "see finding AlarmOfRemovedMember")
+	withIDs := all(func(m *model.Member) { m.ID = known("id-of-" + m.Name) }) // Only these prove that the alarm's member is gone.
+	wantAdvice(t, Judge(byPods(3, servingAll, withIDs, foreignAlarm, differs), Options{Now: now}), "AlarmRaised", "see finding AlarmOfRemovedMember")
 }
 
 func TestNoFindingDescribesLostData(t *testing.T) {

@@ -47,12 +47,7 @@ func (ck *Checker) isAlarmPossiblyStale(m model.Member) bool {
 
 // checkAlarmList reports the alarms in etcd's alarm list that checkOwnAlarms does not see, such as the alarm of a removed member.
 func (ck *Checker) checkAlarmList() {
-	known := map[string]string{}
-	for _, m := range ck.State.Members() {
-		if id, ok := m.ID.Get(); ok {
-			known[id] = m.Name
-		}
-	}
+	known := ck.nameMemberIDs()
 	// Every member returns the same cluster-wide list, so report each alarm only once.
 	told := map[model.Alarm]bool{}
 	for _, m := range ck.State.Members() {
@@ -81,7 +76,7 @@ func (ck *Checker) checkAlarmList() {
 				ck.found.Add(finding.AlarmRaised, finding.Warning, "", "alarm "+a.Type+" is raised and names no member (etcd-io/etcd#14849)", advice.Do(ck.advisor.Connection.AddHash()+" to compare the hashes of all members "+
 					"before you replace any member"))
 			case !is:
-				ck.reportAlarmOfRemovedMember(a, m)
+				ck.reportAlarmOfUnknownMember(a, m)
 			case a.Type == "NOSPACE" && !slices.Contains(ck.alarmsOf(name), a.Type):
 				ck.reportSpaceAlarmOf(name)
 			case !slices.Contains(ck.alarmsOf(name), a.Type):
@@ -91,23 +86,53 @@ func (ck *Checker) checkAlarmList() {
 	}
 }
 
-// reportAlarmOfRemovedMember reports an alarm whose ID belongs to none of the members. Such an alarm outlives a removal
-// and a restore. witness is a member that reports the alarm.
-func (ck *Checker) reportAlarmOfRemovedMember(a model.Alarm, witness tally.Member) {
+// nameMemberIDs returns the members' names by their IDs. A member that is down reports no ID, but the member list has it.
+func (ck *Checker) nameMemberIDs() map[string]string {
+	names := map[string]string{}
+	var members []*model.Member
+	for _, m := range ck.State.Members() {
+		members = append(members, m.Member)
+		if id, ok := m.ID.Get(); ok {
+			names[id] = m.Name
+		}
+	}
+	if !ck.State.IsMemberListKnown() {
+		return names
+	}
+	for _, entry := range ck.LastMemberList() {
+		if match := model.MatchEntry(entry, members); match.Found() {
+			names[entry.ID] = members[match.Member].Name
+		}
+	}
+	return names
+}
+
+// reportAlarmOfUnknownMember reports an alarm whose ID none of the members is known to have. Such an alarm outlives a
+// removal and a restore. witness is a member that reports the alarm.
+func (ck *Checker) reportAlarmOfUnknownMember(a model.Alarm, witness tally.Member) {
+	code := finding.AlarmOfRemovedMember
+	if !ck.areAllIDsKnown() {
+		code = finding.AlarmRaised
+	}
 	message := "alarm " + a.Type + " is raised for " + ck.describeUnknownMember(a.MemberID)
 	if a.Type != "NOSPACE" {
-		ck.found.Add(finding.AlarmOfRemovedMember, finding.Warning, "", message, advice.Do("the alarm still affects the "+
+		ck.found.Add(code, finding.Warning, "", message, advice.Do("the alarm still affects the "+
 			"whole cluster. If no other alarm is raised, run 'etcdctl alarm disarm'. That command disarms all alarms of all members"))
 		return
 	}
 	_, next := ck.advisor.Quota.DescribeSpaceAlarm(*witness.Member)
-	ck.found.Add(finding.AlarmOfRemovedMember, finding.Critical, "", message+": the whole cluster refuses writes until the alarm is disarmed", next)
+	ck.found.Add(code, finding.Critical, "", message+": the whole cluster refuses writes until the alarm is disarmed", next)
 	ck.found.SetBrief("alarm NOSPACE is raised")
+}
+
+// areAllIDsKnown reports whether an unknown ID proves that its member was removed.
+func (ck *Checker) areAllIDsKnown() bool {
+	return ck.State.IsMemberListKnown() || !ck.State.HasMember(func(m tally.Member) bool { return !m.ID.Known() })
 }
 
 // describeUnknownMember names a member ID that none of the members is known to have.
 func (ck *Checker) describeUnknownMember(id string) string {
-	if !ck.State.IsMemberListKnown() && ck.State.HasMember(func(m tally.Member) bool { return !m.ID.Known() }) {
+	if !ck.areAllIDsKnown() {
 		return "member " + id
 	}
 	return "member " + id + ", which is no longer in the member list"
