@@ -155,7 +155,7 @@ func (dg *Diagnoser) CollectClues(d *Diagnosis) []Clue {
 		}
 	}
 	return slices.DeleteFunc(all, func(c Clue) bool {
-		return IsHarmless(c.LogEntry) || (c.Level < model.LogFatal && dg.isRefuted(d.Member, c))
+		return IsHarmless(c.LogEntry) || (c.Level < model.LogFatal && (dg.isRefuted(d.Member, c) || d.isSlownessOfEndedRun(c)))
 	})
 }
 

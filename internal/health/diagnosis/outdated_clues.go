@@ -59,6 +59,15 @@ func (dg *Diagnoser) isRefuted(m model.Member, c Clue) bool {
 	return false
 }
 
+// isSlownessOfEndedRun reports whether a clue only shows that a run was slow at some time before it ended. Slowness ends a
+// container only through a probe, which fails within minutes.
+func (d Diagnosis) isSlownessOfEndedRun(c Clue) bool {
+	end := d.Container.Last.Time
+	isOfEndedRun := d.Container.State != "Running" || (!c.Time.IsZero() && !c.Time.After(end))
+	mayHaveFailedProbe := d.KilledBy != "" && (c.Time.IsZero() || end.Sub(c.Time) <= 2*StillLoggedWithin)
+	return !end.IsZero() && isOfEndedRun && !mayHaveFailedProbe && matchesAnyCause(c.Text, SlowDisk)
+}
+
 // cannotRead reports whether a running member has failed a linearizable read. The alarm NOSPACE stops only writes.
 func cannotRead(m model.Member) bool {
 	if l := m.Live.Value; l.Reached {
