@@ -46,6 +46,7 @@ func (o *CRDInstaller) Apply(ctx context.Context) error {
 			return err
 		}
 	}
+	o.noteSharedName(ctx)
 	return nil
 }
 

@@ -56,6 +56,7 @@ func (o *Installer) Apply(ctx context.Context) error {
 		return err
 	}
 	o.withdrawConditionsOutside(ctx)
+	o.crds.noteSharedName(ctx)
 	return nil
 }
 
