@@ -12,6 +12,10 @@ rules:
 - apiGroups: [druid.gardener.cloud]
   resources: [etcdmembers, etcdmembertasks, etcds, etcdopstasks]
   verbs: [get, list, watch]
+# To find the clusters of etcd-io/etcd-operator, and their sizes.
+- apiGroups: [operator.etcd.io]
+  resources: [etcdclusters]
+  verbs: [get, list]
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [get, list, watch]

@@ -1,4 +1,4 @@
-// Package reference has the page of the tasks' reasons, so that the plugin can explain them without a network.
+// Package reference has the pages that the plugin prints without a network.
 package reference
 
 import _ "embed" // for the directive
@@ -7,3 +7,8 @@ import _ "embed" // for the directive
 //
 //go:embed task-reasons.md
 var TaskReasons string
+
+// EtcdOperator has the manual steps for the operators that use no StatefulSet.
+//
+//go:embed etcd-operator.md
+var EtcdOperator string

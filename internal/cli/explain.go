@@ -12,6 +12,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/docs/findings"
 	"github.com/etcdmember/kubectl-etcdmember/docs/reference"
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
@@ -33,6 +34,9 @@ command lists all findings. No connection to a cluster is needed.`,
 
   # Show why a task is waiting
   kubectl etcdmember explain ClaimInUse
+
+  # Show the manual steps for a cluster of etcd-operator
+  kubectl etcdmember explain etcd-operator
 
   # List all findings
   kubectl etcdmember explain`,
@@ -82,10 +86,15 @@ func listOfFindings(index string) string {
 	return b.String()
 }
 
+// withReferencePaths adds the folder to the links between reference pages. WritePage prints the path of a link only if
+// the link leaves the folder.
+func withReferencePaths(page string) string {
+	return regexp.MustCompile(`\]\(([\w-]+\.md)`).ReplaceAllString(page, "](../reference/$1")
+}
+
 // taskReasons maps each reason of a task to the documentation of that reason.
 func taskReasons() map[string]string {
-	// WritePage prints the path of a link only if the link leaves the folder.
-	page := regexp.MustCompile(`\]\(([\w-]+\.md)`).ReplaceAllString(reference.TaskReasons, "](../reference/$1")
+	page := withReferencePaths(reference.TaskReasons)
 	all := map[string]string{}
 	add := func(names, text string) {
 		for _, name := range regexp.MustCompile(`\b[A-Z]\w+`).FindAllString(names, -1) {
@@ -112,6 +121,9 @@ func explainableNames() []string {
 // explain returns the page of a finding or a reason. If a name is both a finding and a reason, the page has both texts.
 func explain(name, index string) (page string, err error) {
 	names, wanted := explainableNames(), strings.ToLower(strings.Trim(name, ":()"))
+	if wanted == advice.OperatorTopic {
+		return withReferencePaths(reference.EtcdOperator), nil
+	}
 	i := slices.IndexFunc(names, func(n string) bool { return strings.ToLower(n) == wanted })
 	if i < 0 {
 		return "", unknownFindingError(name, names)

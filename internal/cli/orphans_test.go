@@ -34,7 +34,7 @@ func TestSearchForOrphans(t *testing.T) {
 		got := given(t, "", "doctor", name, "--live=false", "--kubeconfig="+s.Kubeconfig(t))
 		return got.stderr, len(slices.DeleteFunc(s.Requests(), func(r string) bool { return r != "pods in ns" }))
 	}
-	const discovery, members, search, snapshotJobs = 3, 1, 1, 1
+	const discovery, members, search, snapshotJobs = 4, 1, 1, 1
 	healthy := listserver.Start(t, setOfServingPods+servingPods(""))
 	for name, want := range map[string]int{
 		"sts/plain":  members + snapshotJobs,

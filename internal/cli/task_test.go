@@ -138,7 +138,7 @@ func TestTasksOnOtherPods(t *testing.T) {
 		spec: {nodeName: cp-1, containers: [{name: etcd, image: "registry.k8s.io/etcd:3.6.4-0", command: [etcd]}]}, status: {phase: Running}}` + "\n---\n"
 	for name, tc := range map[string]struct{ objects, cluster, says string }{
 		"static pods":       {fmt.Sprintf(pod, "cp-1", "Node", "cp-1"), "etcd", " etcd in namespace ns: the members are static pods, which only the kubelets of their nodes start and stop: "},
-		"an operator's own": {fmt.Sprintf(pod, "x7k2p", "EtcdCluster", "mine"), "mine", " mine in namespace ns: the pods belong to no StatefulSet. Use the operator that creates the pods"},
+		"an operator's own": {fmt.Sprintf(pod, "x7k2p", "EtcdCluster", "mine"), "mine", " mine in namespace ns: the pods belong to no StatefulSet. Use the tool that creates the pods"},
 	} {
 		s := listserver.Start(t, tc.objects)
 		for _, kind := range append(taskTypes(), restorecmd.NewRestoreType(&restorecmd.RestoreFlags{})) {

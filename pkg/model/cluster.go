@@ -56,20 +56,22 @@ func (k Key) Resource() string {
 // Cluster has the facts about one etcd cluster.
 type Cluster struct {
 	Key Key
-	// Wanted is the desired number of members, from spec.replicas of the Etcd or the StatefulSet.
+	// Wanted is the desired number of members, from spec.replicas of the Etcd or the StatefulSet, or from spec.size of the EtcdCluster.
 	Wanted Fact[int]
 	// Labels are the labels of the Etcd or the StatefulSet.
 	Labels map[string]string
 	// FirstOrdinal is the ordinal of the first pod: spec.ordinals.start of the StatefulSet.
 	FirstOrdinal int
-	// Unmanaged describes how the members were found if neither an Etcd nor a StatefulSet runs them. Such a cluster has no desired number
-	// of members. Unmanaged is empty for all other clusters.
+	// Unmanaged describes how the members were found if neither an Etcd nor a StatefulSet runs them. Such a cluster has a desired number
+	// of members only if it has an EtcdCluster. Unmanaged is empty for all other clusters.
 	Unmanaged Unmanaged
 	// HasForeignMembers is true if the cluster's EtcdMembers belong to another project, such as etcd-druid. Their status provides facts, but
 	// Member.HasEtcdMember is false for them.
 	HasForeignMembers bool
 	// Owner is the owner of the pods of an Unmanaged cluster, as KIND/NAME. Owner is empty for static pods and for pods without an owner.
 	Owner string
+	// Operator is zero unless a known operator runs the members without a StatefulSet.
+	Operator Operator `json:",omitzero"`
 	// Outside says where etcd runs if the cluster is NotInPods.
 	Outside Outside
 	// Distribution is the Kubernetes distribution whose control plane uses this etcd: kubeadm, k3s, RKE2, k0s, Talos or OpenShift. The

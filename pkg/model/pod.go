@@ -97,8 +97,12 @@ type Pod struct {
 	Trouble Event
 	// RevisionHash is the label controller-revision-hash, which identifies the template revision that the pod was created from.
 	RevisionHash string
-	// OwnerUID is the UID of the pod's StatefulSet, or empty if there is none.
+	// OwnerUID is the UID of the pod's controlling owner, or empty if there is none.
 	OwnerUID string
+	// OwnerKind is the type of the controlling owner. It is empty if the pod has none.
+	OwnerKind OwnerKind `json:",omitempty"`
+	// IsDeclaredToReturn is true if an annotation declares that the pod is recreated after a deletion.
+	IsDeclaredToReturn bool `json:",omitempty"`
 	// NoVolume is true if etcd's data is in the container's own file system, and is therefore lost on every restart.
 	NoVolume bool
 	// Peers lists the names in etcd's --initial-cluster. The names are separated by spaces, so that Pod remains a comparable type. Alone is

@@ -127,7 +127,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		status, told = s.refused[resource]
 	}
 	all, installed := s.objects[resource]
-	if !told && !installed && strings.Contains(r.URL.Path, "druid") {
+	if !told && !installed && (strings.Contains(r.URL.Path, "druid") || strings.Contains(r.URL.Path, "operator.etcd.io")) {
 		status = http.StatusNotFound
 	}
 	if status != 0 {

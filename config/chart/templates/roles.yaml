@@ -369,6 +369,13 @@ rules:
   - list
   - watch
 - apiGroups:
+  - operator.etcd.io
+  resources:
+  - etcdclusters
+  verbs:
+  - get
+  - list
+- apiGroups:
   - coordination.k8s.io
   resources:
   - leases
@@ -444,6 +451,13 @@ rules:
   - etcdmembertasks
   - etcds
   - etcdopstasks
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - operator.etcd.io
+  resources:
+  - etcdclusters
   verbs:
   - get
   - list

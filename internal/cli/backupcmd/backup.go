@@ -2,6 +2,7 @@
 package backupcmd
 
 import (
+	"errors"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -10,6 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/restorecmd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/sharedflags"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -94,7 +96,12 @@ Exit codes:
 				return err
 			}
 			if saved.from.Kind == location.Backup || saved.from.Kind == location.Claim {
-				return o.Verify(ctx, v)
+				err := o.Verify(ctx, v)
+				// Only now is it known that the name belongs to pods without a workload, which have no backup store.
+				if errors.Is(err, planner.ErrOwnPods) && saved.from.Kind == location.Backup {
+					return saved.refuseWithoutBackup()
+				}
+				return err
 			}
 			return saved.verify(ctx, o.Timeout, o.Results, func(at location.Location, s *v1alpha1.RestoreSnapshot, file string) error {
 				v.From, v.Snapshot, v.File = at, s, file

@@ -35,14 +35,20 @@ func (o *snapshotReadOptions) completeVerify(ctx context.Context) error {
 		case err != nil || c.Set == nil || restorepods.HasStore(c.Set): // The task reports what is wrong with the cluster.
 			o.from = location.Location{Kind: location.Backup}
 		case o.from.Kind != "":
-		case o.scheduleDenied != nil:
-			return o.unknownLocationError()
 		default:
-			return failure.Refusef("%s has neither a snapshot CronJob nor a backup sidecar of etcd-druid with a store. Name the snapshots with --from",
-				model.Key{Kind: o.cluster.Kind, Name: o.cluster.Name}.Argument())
+			return o.refuseWithoutBackup()
 		}
 	}
 	return o.before.Check(o.from)
+}
+
+// refuseWithoutBackup returns the error for a cluster of which no backup is known.
+func (o *snapshotReadOptions) refuseWithoutBackup() error {
+	if o.scheduleDenied != nil {
+		return o.unknownLocationError()
+	}
+	return failure.Refusef("%s has neither a snapshot CronJob nor a backup sidecar of etcd-druid with a store. Name the snapshots with --from",
+		model.Key{Kind: o.cluster.Kind, Name: o.cluster.Name}.Argument())
 }
 
 // resolveCluster reads the named cluster's workload.

@@ -65,7 +65,7 @@ func (r *Objects) of(clusters []model.Cluster) []objectID {
 	for id, object := range r.all {
 		known := names[id.namespace]
 		switch id.kind {
-		case "Node", "PersistentVolume", "StatefulSet", "Etcd", "EtcdMember", "PersistentVolumeClaim":
+		case "Node", "PersistentVolume", "StatefulSet", "Etcd", "EtcdCluster", "EtcdMember", "PersistentVolumeClaim":
 			if known[id.name] {
 				ours = append(ours, id)
 			}

@@ -97,6 +97,7 @@ Exit codes with --exit-code:
   # Read the status from files, without connecting to a cluster
   kubectl get leases,statefulsets,pods,pvc,pv,pdb,cronjobs,nodes,events -A -o yaml > dump.yaml
   kubectl get etcds,etcdopstasks -A -o yaml >> dump.yaml                  # only etcd-druid has these
+  kubectl get etcdclusters.operator.etcd.io -A -o yaml >> dump.yaml       # only etcd-operator has these
   kubectl get etcdmembers.druid.gardener.cloud -A -o yaml >> dump.yaml    # after 'kubectl etcdmember crd install'
   kubectl etcdmember status -f dump.yaml`,
 		ValidArgsFunction: reading.ValidClusterArgs(f),

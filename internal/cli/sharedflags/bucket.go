@@ -136,7 +136,7 @@ func ScheduleOf(ctx context.Context, f *invocation.Factory, cluster ClusterArg) 
 	}
 	ctx, cancel := context.WithTimeout(ctx, OptionalRequestTimeout)
 	defer cancel()
-	for _, kind := range []model.Kind{model.KindStatefulSet, model.KindEtcd} {
+	for _, kind := range []model.Kind{model.KindStatefulSet, model.KindEtcd, ""} { // An operator's own pods have no kind.
 		if cmp.Or(cluster.Kind, kind) != kind {
 			continue
 		}

@@ -51,6 +51,7 @@ var (
 		(*Checker).checkDisruptionBudgets,
 		(*Checker).checkStatefulSet,
 		(*Checker).checkDruid,
+		(*Checker).checkOperator,
 		(*Checker).checkTasks,
 		(*Checker).checkUnfinishedRestore,
 		(*Checker).checkBackups,

@@ -26,7 +26,9 @@ type clusterDrain struct {
 // evaluateMember runs all checks for one member on the node.
 func (c *clusterDrain) evaluateMember(m *tally.Member) Member {
 	d := Member{Cluster: c.Key, Name: m.Name, Answer: Yes}
-	for _, check := range []func(*tally.Member) *Reason{c.checkStaticPod, c.checkData, c.checkQuorum, c.checkChanges, c.checkBudget, c.checkVolume} {
+	for _, check := range []func(*tally.Member) *Reason{
+		c.checkStaticPod, c.checkData, c.checkQuorum, c.checkChanges, c.checkPodReturn, c.checkBudget, c.checkVolume,
+	} {
 		if r := check(m); r != nil {
 			d.Reasons = append(d.Reasons, *r)
 			d.Answer = d.Answer.combine(r.Answer)

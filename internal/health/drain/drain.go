@@ -81,6 +81,7 @@ const (
 	CodeDataLost         Code = "DataLost"
 	CodeVolume           Code = "VolumeOnNode"
 	CodeStaticPod        Code = "StaticPod"
+	CodePodReturn        Code = "PodNotRecreated"
 )
 
 // Evaluate decides whether a node may be drained now. offline is true if the clusters are from files. unread lists what could not be read.

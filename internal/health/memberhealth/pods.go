@@ -269,7 +269,8 @@ func (ev *Evaluator) evaluateTerminatingPod(m *tally.Member) tally.Vote {
 		ev.found.Add(finding.PodTerminating, finding.Warning, m.Name, m.Message, next)
 	default:
 		m.SetHealth(tally.Unhealthy, string(finding.PodTerminating), "the pod is being deleted")
-		ev.found.Add(finding.PodTerminating, finding.Warning, m.Name, m.Message, advice.Do("wait until the member is back. Do not restart any other member until then"))
+		ev.found.Add(finding.PodTerminating, finding.Warning, m.Name, m.Message,
+			advice.Do("wait until the member is back. Do not restart any other member until then").Then(ev.advisor.Pods.NoteReturn(*m.Member)))
 	}
 	return v
 }

@@ -209,8 +209,13 @@ func (cp *Comparer) reportUnmatchedEntry(entry model.Listed, match model.Match, 
 	if isPod && cp.Cluster.NoSet && cp.Cluster.Key.Kind == model.KindStatefulSet {
 		next = advice.Do("do not remove this member. Its pod is recreated when the StatefulSet exists again").That(advice.Refers)
 	}
-	cp.found.Add(finding.MemberWithoutPod, finding.Warning, name, fmt.Sprintf("%s lists the member with ID %s, but %s. "+
-		"The entry is left over%s", teller, entry.ID, why, harm), next)
+	state := "The entry is left over"
+	// The operator manages the member list, and the member's PVC may exist although it was not read.
+	if cp.Cluster.HasOperator() && match.Kind == model.EntryUnmatched {
+		state, next = "The member is down", cp.advisor.Pods.BringPodBack()
+	}
+	cp.found.Add(finding.MemberWithoutPod, finding.Warning, name,
+		fmt.Sprintf("%s lists the member with ID %s, but %s. %s%s", teller, entry.ID, why, state, harm), next)
 	return m
 }
 

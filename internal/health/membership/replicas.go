@@ -19,6 +19,10 @@ import (
 // compareReplicas reports missing and surplus members. It compares the names of pods, because the right number of members can still be the
 // wrong members.
 func (cp *Comparer) compareReplicas() {
+	if cp.Cluster.HasEtcdOperator() {
+		cp.compareOperatorSize()
+		return
+	}
 	n, known := cp.Cluster.Wanted.Get()
 	// There is no workload whose replicas could be compared.
 	if cp.Cluster.Unmanaged != "" {
@@ -137,11 +141,13 @@ func (cp *Comparer) offerScaleBack(removal advice.Steps) advice.Steps {
 		cp.advisor.Commands.Scale(listed)).Then(removal[:1].That(advice.IsAlternative)).Then(removal[1:])
 }
 
-// reportUnknownSize reports members whose StatefulSet or Etcd resource was deleted, or could not be read.
+// reportUnknownSize reports members whose StatefulSet, Etcd or EtcdCluster was deleted, or could not be read.
 func (cp *Comparer) reportUnknownSize() {
 	next := "grant permission to read the StatefulSet or Etcd resource, or add that object to the files"
 	isSetDeleted := cp.Cluster.NoSet && cp.Cluster.Key.Kind == model.KindStatefulSet
 	switch {
+	case cp.Cluster.HasEtcdOperator():
+		next = "grant permission to list etcdclusters.operator.etcd.io, or add the EtcdCluster to the files"
 	case cp.Cluster.NoEtcd:
 		next = "the Etcd resource does not exist. Do not delete any pod or PVC. If the resource was deleted by mistake, apply its manifest again"
 	case isSetDeleted && len(cp.Cluster.MemberTasks) > 0:

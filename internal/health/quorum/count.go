@@ -1,6 +1,8 @@
 package quorum
 
 import (
+	"slices"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
@@ -193,7 +195,7 @@ func (qc *Count) hasBeenVoter(m model.Member) bool {
 		return true
 	case state == v1alpha1.StateStarted, state == v1alpha1.StateInitializing, m.LeaseRole.Known():
 		return true // A published status or etcd-druid's sidecar shows that the member has joined.
-	case qc.isLostVoter(m):
+	case qc.isLostVoter(m), slices.Contains(qc.Cluster.Operator.Voters, m.Name):
 		return true
 	case statePublished || qc.Cluster.Key.Kind == model.KindEtcd:
 		// A status or a Lease would show that the member had joined, so the weaker signs below do not count.

@@ -147,6 +147,8 @@ func (qc *Count) CanComeBack() bool {
 			// A pod that has ended only needs to be recreated. Under OrderedReady, a missing pod returns to its PVC once the earlier pod is
 			// ready.
 			explained++
+		case m.NoPod && m.Claim.Known() && qc.Cluster.HasOperator():
+			explained++ // The member only needs a new pod on its PVC.
 		case m.PodState.Value.Etcd.State == "Running":
 			sound++
 		}

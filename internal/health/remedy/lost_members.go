@@ -4,6 +4,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -55,11 +56,13 @@ func (lm *LostMembers) FreeFromNode(m model.Member) advice.Steps {
 	case c.Node != "":
 		return advice.Lead(restart+repair+", because the member's volume can only be used there. ", advice.Lead(lost, lm.ReplaceLostMember(m)).Later())
 	case m.NoNode:
-		return advice.Do(restart+"Kubernetes deletes the pod within minutes. If the pod remains, and you are certain that the machine is off, force the deletion", lm.commands.DeletePod(m.Pod, "--force"))
+		return advice.Do(restart+"Kubernetes deletes the pod within minutes. If the pod remains, and you are certain that the machine is off, force the deletion", lm.commands.DeletePod(m.Pod, "--force")).
+			Then(lm.pods.NoteReturn(m))
 	case m.Node.Value.OutOfService:
-		return advice.Do(restart + "The node has taint out-of-service, so Kubernetes deletes the pod within minutes")
+		return advice.Do(restart + "The node has taint out-of-service, so Kubernetes deletes the pod within minutes").Then(lm.pods.NoteReturn(m))
 	default:
-		return advice.Do(restart+"Only if you are certain that the machine is off, mark the node as out of service, so that the member can move", advice.TaintOutOfService(node))
+		return advice.Do(restart+"Only if you are certain that the machine is off, mark the node as out of service, so that the member can move", advice.TaintOutOfService(node)).
+			Then(lm.pods.NoteReturn(m))
 	}
 }
 
@@ -67,12 +70,17 @@ func (lm *LostMembers) FreeFromNode(m model.Member) advice.Steps {
 func (lm *LostMembers) DeleteEndedPod(m model.Member) advice.Steps {
 	// ownPod means that the pod belongs to neither a StatefulSet nor a Deployment. Only an operator that owns the pod can recreate it.
 	ownPod := lm.Cluster.Unmanaged == model.OwnPods && !lm.IsDeployment()
+	outcome := safety.PredictPodReturn(&lm.Cluster, m.PodState.Value)
 	switch {
 	case ownPod && facts.IsEphemeral(m.PodState.Value) && lm.restoration.RebuildCluster() != nil:
 		return lm.restoration.RebuildCluster()
-	case ownPod && m.Claim.Known() && m.Claim.Value.Deleting.IsZero() && m.PodState.Value.OwnerUID != "":
+	case ownPod && m.Claim.Known() && m.Claim.Value.Deleting.IsZero() && outcome != safety.PodStaysAway:
 		ended := lm.SelectMembers(func(o model.Member) bool { return facts.HasPodEnded(o.PodState.Value) && o.Claim.Known() })
-		return advice.Do("a terminated pod never starts again. Do not delete any PVC. Delete only the terminated pods, so that their operator creates new pods", lm.commands.DeletePodsOf(ended...))
+		deletion := "Delete only the terminated pods, so that their operator creates new pods"
+		if outcome == safety.PodMayReturn {
+			deletion = "Only if you know that their owner recreates deleted pods, delete the terminated pods"
+		}
+		return advice.Do("a terminated pod never starts again. Do not delete any PVC. "+deletion, lm.commands.DeletePodsOf(ended...))
 	case lm.Cluster.NoSet, lm.Cluster.Unmanaged != "":
 		return lm.pods.DeletePod(m)
 	case facts.IsEphemeral(m.PodState.Value):

@@ -74,6 +74,9 @@ func (pd *Pods) isDeletionOver(warning model.Event) bool {
 
 // ExplainMissingPod says why the StatefulSet cannot create a pod, and what to do. why is empty if there is no recent warning.
 func (pd *Pods) ExplainMissingPod() (why string, next advice.Steps) {
+	if pd.Cluster.HasOperator() {
+		return "", pd.BringPodBack()
+	}
 	t := pd.Cluster.Set.Value.Trouble
 	if t.Reason == "" || pd.Now.Sub(t.Last) > createRetried || pd.isDeletionOver(t) {
 		return "", advice.Do("find out why", pd.commands.Kubectl("describe statefulset", pd.Cluster.Key.Name)).That(advice.IsGeneric)

@@ -16,10 +16,15 @@ type Pods struct {
 	tasks    *Tasks
 }
 
-// GuardRestart returns the given advice to restart pods, or a prohibition if a restart would lose data.
+// GuardRestart returns the given advice to restart pods, or a prohibition if a restart would lose data or a pod.
 func (pd *Pods) GuardRestart(next advice.Steps) advice.Steps {
 	if pd.HasEphemeralData() {
 		return advice.Do("do not delete or restart any pod. The data is on an emptyDir, and would be lost with the pod")
+	}
+	for _, m := range pd.Cluster.Members {
+		if forbidden := pd.ForbidDeletion(m); forbidden != nil && m.PodState.Known() {
+			return forbidden
+		}
 	}
 	return next
 }
@@ -48,10 +53,8 @@ func (pd *Pods) DeletePod(m model.Member) advice.Steps {
 		return advice.Do("the kubelet is responsible for restarting this static pod. Read the kubelet's log on node " + m.PodState.Value.Node)
 	case pd.IsDeployment() && facts.HasPodEnded(m.PodState.Value):
 		return advice.Do("the Deployment has already replaced this pod, so you can delete the old pod", pd.commands.DeletePod(m.Pod))
-	case pd.Cluster.Unmanaged != "" && !pd.IsDeployment():
-		return advice.Do("do not delete any pod. Only the tool that created the pod can recreate it")
-	case pd.Cluster.NoSet:
-		return advice.Do("do not delete any pod. Without the StatefulSet, a deleted pod is not recreated")
+	case pd.ForbidDeletion(m) != nil:
+		return pd.ForbidDeletion(m)
 	case facts.IsEphemeral(m.PodState.Value):
 		return advice.Do("do not delete any pod. The data is on an emptyDir, and would be lost with the pod")
 	default:

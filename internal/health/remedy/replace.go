@@ -109,6 +109,10 @@ func (rp *Replacement) ReplaceDiffering(protection, introduction string, m model
 
 // Replace continues a sentence with how broken members get the data of the others. The result may end with numbered steps.
 func (rp *Replacement) Replace(members ...model.Member) advice.Steps {
+	if rp.Cluster.HasOperator() {
+		// The operator manages the member list, and would work against the manual steps.
+		return advice.Do(`. Let the operator do that, as "Replace a member" describes`, advice.ExplainOperator()).That(advice.DiscardsData)
+	}
 	m := members[0]
 	why, failed := rp.explainReplaceRefusal(m), rp.taskChecker.checkReplacement(m)
 	if why == "" && failed.has(v1alpha1.TaskReasonPreStopHook) {

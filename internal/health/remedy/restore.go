@@ -206,6 +206,9 @@ func (rs *Restoration) awaitsQuorumOnNewVolumes() bool {
 }
 
 func (rs *Restoration) restoreFrom(verb, flags string, needsStop bool) advice.Steps {
+	if rs.Cluster.HasOperator() {
+		return advice.Do(`. Keep all volumes, and follow "Restore a snapshot"`, advice.ExplainOperator()).That(advice.StartsCluster)
+	}
 	if !rs.canRestore() {
 		return advice.Do(". Keep a copy of each member's data, and start a new cluster from a snapshot (etcdutl snapshot restore)").That(advice.StartsCluster)
 	}

@@ -16,7 +16,7 @@ var names = sets.New(strings.Fields(`
 	secretname image imageid containerid hostip podip ip volumehandle driver holderidentity etcdname volumeclaimtemplate membernameprefix storageclass
 	pod listedas address urls external owneruid claimuid id clusterid memberid leader peerurls clienturls endpoint node zone claim volume handle
 	attributesclass currentattributesclass owner service casecret clientsecret loginsecret serversecret restoredby task
-	missingpeerservice unmatchedpeerservice
+	missingpeerservice unmatchedpeerservice ownerkind
 `)...)
 
 // ourAnnotations matches the annotations that configure or describe members. Other annotations can contain anything, even a whole object.

@@ -33,7 +33,7 @@ func (b *builder) podsAndClaims(c *cluster) {
 		}
 	}
 	b.peerServices(c, pods)
-	c.PodsRead = b.podsRead[c.Key] || (b.at.IsZero() && c.set.hasAll(len(pods)))
+	c.PodsRead = b.podsRead[c.Key] || (b.at.IsZero() && (c.set.hasAll(len(pods)) || b.hasAllOperatorPods(c)))
 	templates := c.claimTemplates()
 	// Some of the templates can be for other containers.
 	c.ClaimTemplates = templates
@@ -122,12 +122,14 @@ func (c *cluster) claimTemplates() []string {
 	}
 }
 
-// claim adds the facts from the PVCs that a member's pod uses. If the member has no pod, the PVC names are derived from the templates.
+// claim adds the facts from the PVCs that a member's pod uses. If the member has no pod, the PVCs are found by their owner or from the templates.
 func (b *builder) claim(c *cluster, m *model.Member, p *podObject, templates []string) {
 	var claims []string
 	if p != nil {
 		claims = p.usedClaims()
 		m.Unclaimed = len(claims) == 0 && !isMalformed(p.Spec.Value.Volumes)
+	} else if owned := c.ownedClaims[m.Pod]; owned != "" {
+		claims = []string{owned}
 	} else {
 		for _, t := range templates {
 			claims = append(claims, model.ClaimName(t, m.Pod))

@@ -106,6 +106,8 @@ type cluster struct {
 	set     *statefulSetObject
 	// pods holds the pods of an Unmanaged cluster.
 	pods []*podObject
+	// ownedClaims has the PVCs that an operator's EtcdMembers own, by the name of the member's pod.
+	ownedClaims map[string]string
 }
 
 func (b *builder) cluster(key model.Key) *cluster {

@@ -18,9 +18,10 @@ import (
 )
 
 // standalonePodSelectors lists label selectors for etcd pods that no StatefulSet has created. The selectors use kubeadm's label, the label of OpenShift
-// and older operators, and the label that Kubernetes recommends. They let the API server find a few pods among many.
+// and older operators, the label that Kubernetes recommends, and etcd-operator's label. They let the API server find a few pods among many.
 var standalonePodSelectors = []string{
 	"component=etcd,!" + appsv1.StatefulSetPodNameLabel, "app=etcd,!" + appsv1.StatefulSetPodNameLabel, "app.kubernetes.io/name=etcd,!" + appsv1.StatefulSetPodNameLabel,
+	labelOperatorCluster,
 }
 
 // adoptedPodSelectors finds the pods that another owner has taken over from a StatefulSet, and that still have its label. These selectors
@@ -77,7 +78,7 @@ func (d *discovery) add(s *Set, o *ReadOptions) error {
 	if d.err != nil {
 		return d.err
 	}
-	s.discover = true
+	s.discover, s.discoveredAll = true, d.refused == nil
 	s.pods, s.Problems = append(s.pods, d.pods...), append(s.Problems, d.problems...)
 	if len(o.StatefulSets) > 0 && !o.Others {
 		return nil
@@ -90,10 +91,15 @@ func (d *discovery) add(s *Set, o *ReadOptions) error {
 	return nil
 }
 
+// showsCluster reports whether discovery has found any cluster so far.
+func (s *Set) showsCluster() bool {
+	hasSet := slices.ContainsFunc(s.statefulSets, func(o statefulSetObject) bool { return s.isDiscoverable(&o) })
+	return hasSet || len(s.members)+len(s.etcds)+len(s.pods)+len(s.etcdClusters) > 0
+}
+
 // discoverAdopted adds the etcd pods that have the label of a StatefulSet but another owner, unless the set has a cluster.
 func (c *Server) discoverAdopted(ctx context.Context, s *Set, namespace string) error {
-	hasSet := slices.ContainsFunc(s.statefulSets, func(o statefulSetObject) bool { return s.isDiscoverable(&o) })
-	if hasSet || len(s.members)+len(s.etcds)+len(s.pods)+len(s.unlisted) > 0 {
+	if s.showsCluster() || len(s.unlisted) > 0 {
 		return nil
 	}
 	d := c.discover(ctx, namespace, adoptedPodSelectors)
@@ -140,6 +146,7 @@ func (b *builder) addDiscovered() {
 			b.addStatefulSet(set.key())
 		}
 	}
+	b.addOperatorClusters()
 	var own []*podObject
 	for i := range b.pods {
 		p := &b.pods[i]
@@ -148,7 +155,9 @@ func (b *builder) addDiscovered() {
 		}
 		name, ofSet := podSet(p)
 		key := model.Key{Namespace: p.Metadata.Namespace.Value, Kind: model.KindStatefulSet, Name: name}
-		switch {
+		switch of, hasOperator := p.Metadata.operatorCluster(); {
+		case hasOperator:
+			b.cluster(of).pods = append(b.cluster(of).pods, p)
 		case !ofSet || p.isStatic():
 			own = append(own, p)
 		case b.sets[key.Namespace+"/"+name] == nil: // Known StatefulSets were handled above.
@@ -220,8 +229,11 @@ func commonName(members []string) string {
 	return cmp.Or(name, "etcd")
 }
 
-// unmanagedWorkload derives the settings of a cluster without a workload from the first pod.
+// unmanagedWorkload derives the settings of a cluster without a workload from the first pod, if there is one.
 func (c *cluster) unmanagedWorkload() {
+	if len(c.pods) == 0 {
+		return
+	}
 	like := &statefulSetObject{}
 	like.Spec.Value.Template.Spec = c.pods[0].Spec.Value
 	c.Access, c.PeerTLSWanted = like.access(), like.peerTLS()

@@ -194,6 +194,8 @@ func (s *Set) addObject(t typeMeta, raw []byte, from string) {
 		add(s, &s.statefulSets, raw, from)
 	case t.Kind == "Etcd" && group == groupDruid:
 		add(s, &s.etcds, raw, from)
+	case t.Kind == kindEtcdCluster && group == groupOperator:
+		add(s, &s.etcdClusters, raw, from)
 	case t.Kind == "EtcdOpsTask" && group == groupDruid:
 		add(s, &s.tasks, raw, from)
 	case t.Kind == kindEtcdMemberTask && group == groupDruid:
@@ -224,7 +226,7 @@ func (s *Set) addObject(t typeMeta, raw []byte, from string) {
 // readKinds are the kinds that addObject reads.
 var readKinds = []string{
 	kindEtcdMember, "Lease", "StatefulSet", "Etcd", "EtcdOpsTask", kindEtcdMemberTask, "Pod", "PersistentVolumeClaim", "PersistentVolume", "Node", "Event",
-	"PodDisruptionBudget", "CronJob",
+	"PodDisruptionBudget", "CronJob", kindEtcdCluster,
 }
 
 // mistyped returns an error if a supported kind has the wrong capitalization. Such an object would otherwise be skipped silently.

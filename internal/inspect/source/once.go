@@ -24,6 +24,8 @@ func (s *Set) deduplicate() {
 		return &o.Metadata, time.Time(o.Spec.Value.RenewTime.Value)
 	})
 	s.etcds = deduplicateKind(s, "Etcd", s.etcds, func(o *etcdObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
+	s.etcdClusters = deduplicateKind(s, kindEtcdCluster, s.etcdClusters,
+		func(o *etcdClusterObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
 	s.tasks = deduplicateKind(s, "EtcdOpsTask", s.tasks, func(o *taskObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
 	s.memberTasks = deduplicateKind(s, kindEtcdMemberTask, s.memberTasks, func(o *memberTaskObject) (*objectMeta, time.Time) { return &o.Metadata.objectMeta, time.Time{} })
 	s.statefulSets = deduplicateKind(s, "StatefulSet", s.statefulSets, func(o *statefulSetObject) (*objectMeta, time.Time) { return &o.Metadata.objectMeta, time.Time{} })

@@ -57,7 +57,9 @@ func (o *podObject) pod() model.Pod {
 		Deleting:     time.Time(o.Metadata.DeletionTimestamp.Value),
 		RevisionHash: o.Metadata.Labels.Value["controller-revision-hash"],
 		OwnerUID:     o.Metadata.controller().UID,
+		OwnerKind:    o.Metadata.controller().kind(),
 	}
+	p.IsDeclaredToReturn = o.Metadata.Annotations.Value[v1alpha1.AnnotationPodReturns] == "true"
 	for _, c := range st.Conditions {
 		switch c.Type {
 		case "Ready":

@@ -30,7 +30,10 @@ const maxSeparateLists = 10
 func (c *Server) readPods(ctx context.Context, s *Set, o ReadOptions) error {
 	r := podReading{Server: c, set: s, pods: s.needPods(o), claims: map[string][]model.Key{}, failed: map[string]map[string]error{}}
 	clusters := maps.Clone(r.pods)
-	for key := range r.pods {
+	for key := range s.listOperatorClusters() {
+		clusters[key], s.podsRead[key] = "", s.discoveredAll
+	}
+	for key := range clusters {
 		r.claims[key.Namespace] = append(r.claims[key.Namespace], key)
 	}
 	if o.Namespace == "" {

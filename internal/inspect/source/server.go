@@ -126,7 +126,9 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 	}
 	s.hibernated = o.Hibernated
 	var pods *discovery
+	var etcdClusters *listing
 	if o.Discover {
+		etcdClusters = c.list(ctx, apiOperator, o.Namespace, resourceEtcdClusters, "")
 		pods = c.discover(ctx, o.Namespace, standalonePodSelectors)
 	}
 	membersErr := collect(s, members, &s.members)
@@ -154,14 +156,18 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 		if s.statefulSets, err = sets.wait(); isNoResponse(err) {
 			return nil, fmt.Errorf("can't list StatefulSets%s: %w", where, err)
 		}
+		s.setsRead = err == nil
 		if err := pods.add(s, &o); err != nil {
+			return nil, err
+		}
+		if err := c.collectEtcdClusters(ctx, s, etcdClusters, o.Namespace); err != nil {
 			return nil, err
 		}
 		if err := c.discoverAdopted(ctx, s, o.Namespace); err != nil {
 			return nil, err
 		}
 	}
-	if len(s.members) == 0 && len(s.etcds) == 0 && len(o.StatefulSets) == 0 && len(s.pods) == 0 {
+	if len(s.members)+len(s.etcds)+len(o.StatefulSets)+len(s.pods)+len(s.etcdClusters) == 0 {
 		switch {
 		case len(s.unlisted) > 0: // it is unknown whether there are clusters
 			return nil, s.unlisted[0].err

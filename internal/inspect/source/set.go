@@ -17,6 +17,7 @@ type Set struct {
 	leases       []leaseObject
 	statefulSets []statefulSetObject
 	etcds        []etcdObject
+	etcdClusters []etcdClusterObject
 	tasks        []taskObject
 	memberTasks  []memberTaskObject
 	pods         []podObject
@@ -43,6 +44,8 @@ type Set struct {
 	// podsRead and claimsRead record the same for each cluster's pods and PVCs. Files never prove that a list is complete.
 	workloadsRead, leasesRead bool
 	podsRead, claimsRead      map[model.Key]bool
+	// setsRead and discoveredAll are true if discovery could list the StatefulSets, and the pods without a StatefulSet.
+	setsRead, discoveredAll bool
 	// budgetsRead is true if the set has all PodDisruptionBudgets.
 	budgetsRead bool
 	// podsOnNode are the pods on the node to drain. podsOnNodeErr says why they could not be read.

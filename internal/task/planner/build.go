@@ -37,6 +37,9 @@ type Request struct {
 	Adjust func(*model.Cluster, *v1alpha1.EtcdMemberTask)
 }
 
+// ErrOwnPods is part of the refusal for a cluster of pods without a StatefulSet.
+var ErrOwnPods = errors.New("the pods belong to no StatefulSet")
+
 // Changeable returns a refusal if no task can change the cluster's members. staticPods is the advice to give if the members are static
 // pods.
 func Changeable(c *model.Cluster, typ task.Type, staticPods string) error {
@@ -45,7 +48,11 @@ func Changeable(c *model.Cluster, typ task.Type, staticPods string) error {
 	case c.Unmanaged == model.StaticPods:
 		why = "the members are static pods, which only the kubelets of their nodes start and stop: " + staticPods
 	case c.Unmanaged == model.OwnPods:
-		why = "the pods belong to no StatefulSet. Use the operator that creates the pods"
+		way := "Use the tool that creates the pods"
+		if c.HasOperator() {
+			way = "Follow the manual steps in " + advice.ExplainOperator().Quoted()
+		}
+		return failure.Refusef("can't %s %s in namespace %s: %w. %s", typ.Does(), c.Key.Argument(), c.Key.Namespace, ErrOwnPods, way)
 	case why == "":
 		return nil
 	}

@@ -90,6 +90,8 @@ const (
 	// AnnotationHarmlessPreStop with the value "true" declares that the preStop hooks of a StatefulSet's pods neither remove a member nor
 	// delete data. Without the annotation, a task does not stop a pod whose hook the task cannot interpret.
 	AnnotationHarmlessPreStop = "etcdmember.github.io/harmless-prestop"
+	// AnnotationPodReturns, on a pod, declares with the value "true" that the pod is recreated on its data after a deletion.
+	AnnotationPodReturns = "etcdmember.github.io/pod-returns"
 
 	// AnnotationOwnerPaused declares that the operator or GitOps tool that reconciles a StatefulSet is paused. The value is the
 	// StatefulSet's UID, so the declaration expires when a task recreates the StatefulSet.
