@@ -1136,8 +1136,8 @@ mutants:
 - rule: 13
   description: an obstacle that was recorded is forgotten
   file: internal/roll/engine/decide.go
-  old: 'if o := s.Task.GaveUp; o.Reason != "" {'
-  new: 'if o := s.Task.GaveUp; false {'
+  old: '} else if o.Reason != "" {'
+  new: '} else if false {'
   tests:
   - {package: ./internal/task/executor, run: '^TestPreparationIsGivenUp$'}
 - rule: 13
