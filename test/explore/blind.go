@@ -60,9 +60,9 @@ var blindSpots = []blindSpot{
 	},
 	{
 		nil, nil, nil,
-		"a certificate that expires soon, with a current published status",
-		"all but `doctor` without `-A`, and `--live`",
-		"Only a query shows certificates.",
+		"a client certificate that expires soon",
+		"all, except a query with that certificate",
+		"Members publish only their own certificates and their CA.",
 	},
 	{
 		nil, nil, nil,
