@@ -117,7 +117,7 @@ linters:
         text: 'optionalfields: .*(EtcdMember|EtcdMemberTask)\.Status (has a valid zero value|should have the omitempty tag)'
       # A time is a string in JSON, and omitzero leaves its zero out. The analyzer takes it for an object.
       - linters: [kubeapilinter]
-        text: '(requiredfields|nonpointerstructs): .*(Transition\.TransitionTime|TaskStep\.RecordedAt|TaskComparison\.ComparedAt|Verification\.VerifiedAt|MemberActionPolicy\.ConfirmedAt|FinishedRoll\.FinishedAt|EarlierRestore\.StartedAt)'
+        text: '(requiredfields|nonpointerstructs): .*(Transition\.TransitionTime|TaskStep\.RecordedAt|TaskComparison\.ComparedAt|Verification\.VerifiedAt|MemberActionPolicy\.ConfirmedAt|FinishedRoll\.FinishedAt|EarlierRestore\.StartedAt|MemberCertificate\.NotAfter)'
       # It is stored in an annotation, which has no schema.
       - linters: [kubeapilinter]
         text: '(maxlength|requiredfields|optionalfields): .*ArchiveRecord\.'
