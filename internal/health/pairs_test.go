@@ -97,6 +97,10 @@ func TestLastStepOfPairs(t *testing.T) {
 			Level: model.LogWarning, Time: now.Add(-time.Minute), Repeats: 20, Peer: model.LoggedPeer{ID: "a1"},
 			Text: "prober detected unhealthy status: tls: failed to verify certificate: x509: certificate signed by unknown authority",
 		}
+		rejection := model.LogEntry{Level: model.LogWarning, Time: now.Add(-time.Minute), Repeats: 20,
+			Text: "rejected connection on peer endpoint: tls: failed to verify certificate: x509: certificate signed by unknown authority"}
+		rejection.Rejected.From = "10.0.0.1"
+		c.Members[2].Logs[0].Entries = append(c.Members[2].Logs[0].Entries, rejection)
 	}
 	hangBesideCrashes := func(c *model.Cluster) {
 		for i := range c.Members {

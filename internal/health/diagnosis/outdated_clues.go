@@ -59,11 +59,14 @@ func (dg *Diagnoser) isRefuted(m model.Member, c Clue) bool {
 	return false
 }
 
-// isRepeatedWhileTrue reports whether etcd logs a message again and again while its cause lasts. That is true of every failed connection
-// to a peer.
+// isRepeatedWhileTrue reports whether etcd logs a message again and again while its cause lasts.
 func isRepeatedWhileTrue(c Clue) bool {
-	isAboutPeerCertificate := c.Peer.ID != "" && isAboutCertificate(c.Text)
-	return isAboutPeerCertificate || matchesAnyCause(c.Text, PeersUnreachable, NamesUnresolved, NoQuorum, SlowDisk)
+	return isConnectionCertificateError(c.LogEntry) || matchesAnyCause(c.Text, PeersUnreachable, NamesUnresolved, NoQuorum, SlowDisk)
+}
+
+// isConnectionCertificateError reports whether a certificate has failed a connection in either direction. Connections are retried.
+func isConnectionCertificateError(e model.LogEntry) bool {
+	return e.Peer.ID+e.Rejected.From != "" && isAboutCertificate(e.Text)
 }
 
 // isSlownessOfEndedRun reports whether a clue only shows that a run was slow at some time before it ended. Slowness ends a
@@ -175,7 +178,7 @@ func dropOutdatedEntries(m model.Member, c model.Container, log model.Log) (left
 		case servedLater && e.Level == model.LogError && !hasKnownCause(e.Text):
 			// The entry is dropped, because etcd has served after this unknown error. A known cause, such as an alarm, can last while etcd
 			// serves.
-		case ceased && e.Peer.ID+e.Rejected.From != "" && isAboutCertificate(e.Text):
+		case ceased && isConnectionCertificateError(e):
 			// The entry is dropped, because the certificate error is no longer repeated. That proves a recovery only for connections, which
 			// are retried. The message must therefore name a peer or the source of a rejected connection.
 		default:
