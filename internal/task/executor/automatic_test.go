@@ -71,9 +71,13 @@ func TestAutomaticTaskWithdraws(t *testing.T) {
 				if p := s.pods["main-1"]; strings.Contains(why, "serves") && (p == nil || p.stopping > 0) {
 					continue // The task has stopped the member.
 				}
+				wasHeld := s.copy.held != ""
 				change(s)
 				s.finish(e, v1alpha1.TaskRejected)
 				withdrawn++
+				if wasHeld && !hasStep(s, step.ReleaseMember) {
+					t.Errorf("%s after %d passes: the member was not released onto its old volume", why, passes)
+				}
 				if st := s.task.Status; st.Reason != v1alpha1.TaskReasonWithdrawn || !strings.Contains(st.Message, why) {
 					t.Errorf("%s after %d passes: %s: %s", why, passes, st.Reason, st.Message)
 				}

@@ -79,9 +79,10 @@ func TestAdmission(t *testing.T) {
 	sets := rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"statefulsets"}, Verbs: []string{"patch"}}
 	s.role(t, "set-editor", sets)
 	s.role(t, "set-operator", sets, rule("etcdmembertasks", "defragment"))
+	s.role(t, "set-replacer", sets, rule("etcdmembertasks", "replace"))
 	s.role(t, "set-executor", sets, rule("etcdmembertasks", "control"))
 	for user, roles := range map[string][]string{
-		"set-editor": {"set-editor"}, "set-operator": {"set-operator"}, "set-executor": {"set-executor"},
+		"set-editor": {"set-editor"}, "set-operator": {"set-operator"}, "set-executor": {"set-executor"}, "set-replacer": {"set-replacer"},
 		"writer": {"ordinary"}, "adopter": {"etcdmember-admin"}, "operator": {"etcdmember-operator"}, "restorer": {"etcdmember-restorer"},
 		"mender": {"mender"}, "actor": {"actor"}, "not-a-pod": {"controller"},
 	} {
@@ -287,8 +288,8 @@ func TestAdmission(t *testing.T) {
 		{"an editor sets a schedule", s.as(t, "set-editor"), patch(e2e.StatefulSets, "other", schedule(`"daily"`)), "requires the verb defragment", "etcdmember-schedules"},
 		{"an operator sets a schedule", s.as(t, "set-operator"), patch(e2e.StatefulSets, "other", schedule(`"daily"`)), "", ""},
 		{"executor keeps a schedule", s.as(t, "set-executor"), patch(e2e.StatefulSets, "other", schedule(`"daily"`)), "", ""},
-		{"an editor gives a standing order", s.as(t, "set-editor"), patch(e2e.StatefulSets, "other", standingOrder), "requires the verb replace", "etcdmember-schedules"},
-		{"an operator gives a standing order", s.as(t, "set-operator"), patch(e2e.StatefulSets, "other", standingOrder), "", ""},
+		{"a user who may only defragment gives a standing order", s.as(t, "set-operator"), patch(e2e.StatefulSets, "other", standingOrder), "requires the verb replace", "etcdmember-schedules"},
+		{"an operator gives a standing order", s.as(t, "set-replacer"), patch(e2e.StatefulSets, "other", standingOrder), "", ""},
 
 		// The budget that a task supplies.
 		{"executor supplies a budget", executor, create(disruptionBudgets, newBudget("new", "EtcdMemberTask", 1)), "", ""},

@@ -275,6 +275,11 @@ var ruleCases = map[string]ruleCase{
 			"{spec: {config: {rollVolumes: {toZone: a, keepTemplate: false}}}}",
 		},
 	},
+	"EtcdMemberTask spec.config.replace: an automatic replacement cannot set fenced or allowDataLoss": {
+		example:  "etcdmembertask-replace-automatic",
+		accepted: []string{"{}", "{spec: {config: {replace: {automatic: null, fenced: true, allowDataLoss: true}}}}"},
+		refused:  []string{"{spec: {config: {replace: {fenced: true}}}}", "{spec: {config: {replace: {allowDataLoss: true}}}}"},
+	},
 	"EtcdMemberTask spec.config.replace: only one of toNode and toZone may be set": {
 		example:  "etcdmembertask-replace-node",
 		accepted: []string{"{}", "{spec: {config: {replace: {toNode: null, toZone: a}}}}"},
